@@ -5,7 +5,7 @@
 
 BIN := .venv/bin
 READY := .venv/.ready
-MEMBERS := shared webhook controllers devstack
+MEMBERS := shared webhook controllers cli devstack
 
 # Tests start hundreds of processes, and each would otherwise recompile the sources.
 unexport PYTHONDONTWRITEBYTECODE
@@ -181,5 +181,5 @@ lock-programs: $(READY) ## Resolve the programs from conda-forge into devstack/c
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies into requirements.lock
 	$(BIN)/uv pip compile --quiet $(UPGRADE) --universal --generate-hashes --no-header --no-annotate --python-version 3.11 \
-	    $(foreach name,freehold freehold-webhook freehold-controllers freehold-devstack,--no-emit-package $(name)) \
+	    $(foreach name,freehold freehold-webhook freehold-controllers freehold-cli freehold-devstack,--no-emit-package $(name)) \
 	    --output-file $(LOCK) $(MEMBERS:%=%/pyproject.toml) --group pyproject.toml:dev --all-extras

@@ -80,5 +80,5 @@ Use Python 3.11 to 3.13 on Linux with glibc 2.28 or later or on a Mac with Apple
 $output
 $network" ;;
 esac
-"$uv" pip install --quiet --no-deps --no-build-isolation -e shared -e webhook -e controllers -e devstack
+"$uv" pip install --quiet --no-deps --no-build-isolation -e shared -e webhook -e controllers -e cli -e devstack
 touch .venv/.ready

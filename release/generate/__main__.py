@@ -20,7 +20,7 @@ HEADER = "# Generated from the kind declarations by `make generate`. Do not edit
 _VALUES_HEADER = "# Generated from release/generate/chart_values.py by `make generate`. Do not edit.\n"
 _SAMPLES_HEADER = "# Generated from docs/samples by `make generate`. Do not edit.\n"
 
-_VERIFY_SAMPLES = Path("controllers/src/freehold_controllers/verify/samples.yaml")
+_VERIFY_SAMPLES = Path("cli/src/freehold_cli/verify/samples.yaml")
 
 _CHARTS: dict[Path, type[Model]] = {Path("charts/freehold"): Values, Path("charts/freehold-crds"): CrdValues}
 

@@ -14,8 +14,8 @@ from typing import Any
 from typer.main import get_command
 
 from freehold.api.reasons import RETRYABLE, WAITING, Reason
-from freehold.cli.main import app
 from freehold.snowflake.client.error_codes import KNOWN_ERRORS, SQLSTATES, ErrorClass, KnownError
+from freehold_cli.main import app
 
 
 def cli_commands() -> dict[str, Any]:

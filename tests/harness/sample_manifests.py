@@ -21,7 +21,7 @@ from freehold.snowflake.model.references import (
 )
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.sql.datatypes import signature
-from freehold_controllers.verify.samples import run_resolver
+from freehold_cli.verify.samples import run_resolver
 from tests.harness.paths import SAMPLES
 
 PLATFORM_NAMESPACE = "platform"

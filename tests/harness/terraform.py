@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 from typer.testing import CliRunner, Result
 
-from freehold.cli.main import app
+from freehold_cli.main import app
 
 RESOURCES: dict[str, Any] = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())
 

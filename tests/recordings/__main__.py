@@ -5,12 +5,12 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 
-from freehold.importing.reader import Progress
 from freehold.snowflake.client.session import SessionInfo
-from freehold_controllers.verify.account import GuardedAccount
-from freehold_controllers.verify.recording import Recorder
-from freehold_controllers.verify.run import Run
-from freehold_controllers.verify.safety import Limits
+from freehold_cli.importers.reader import Progress
+from freehold_cli.verify.account import GuardedAccount
+from freehold_cli.verify.recording import Recorder
+from freehold_cli.verify.run import Run
+from freehold_cli.verify.safety import Limits
 from tests.harness.fakes.emulated_account import DirectConnection
 from tests.recordings.replay import new_engine, reader_on
 

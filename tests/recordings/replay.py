@@ -12,7 +12,6 @@ from typing import Any
 
 from freehold.base import sql
 from freehold.base.sql import Sql
-from freehold.importing.reader import AccountReader, Progress
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.driver import StatementResult
@@ -22,10 +21,11 @@ from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.planner.role_options import AbsenceProof
-from freehold_controllers.verify.account import GuardedAccount
-from freehold_controllers.verify.run import Run
-from freehold_controllers.verify.safety import Limits, is_read
-from freehold_controllers.verify.samples import VERIFIED
+from freehold_cli.importers.reader import AccountReader, Progress
+from freehold_cli.verify.account import GuardedAccount
+from freehold_cli.verify.run import Run
+from freehold_cli.verify.safety import Limits, is_read
+from freehold_cli.verify.samples import VERIFIED
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.emulated_account import DirectConnection, InterceptedConnection, SqlConnection

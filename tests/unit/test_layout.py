@@ -9,7 +9,7 @@ import pytest
 from tests.harness.paths import ROOT
 
 MAX_MODULES = 15
-FOLDERS = ("shared/src", "controllers/src", "webhook/src", "devstack/src", "release", "benchmarks", "tests")
+FOLDERS = ("shared/src", "controllers/src", "cli/src", "webhook/src", "devstack/src", "release", "benchmarks", "tests")
 
 
 @pytest.mark.parametrize("top", FOLDERS)

@@ -11,12 +11,12 @@ from typing import Any, TypeVar
 import pytest
 
 from freehold.claims.model import ClaimSpec
-from freehold.cli.plan import session
-from freehold.cli.plan.output import PlanEntry
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_cli.plan import session
+from freehold_cli.plan.output import PlanEntry
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 

@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from freehold.api.resource import ResourceType
+from freehold.kube.memory import MemoryApi
 from freehold.kube.objects import Object, Page
-from freehold_controllers.verify.memory_api import MemoryApi
 from tests.harness.fakes.clock import START_TIME
 
 

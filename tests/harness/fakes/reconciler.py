@@ -17,6 +17,7 @@ from freehold.base.sql import Sql
 from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM, Account
 from freehold.kube.informer import Reflector
+from freehold.kube.memory import deep_copy
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import Password
@@ -31,6 +32,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_cli.verify.standalone import FixedConnector, ListRecorder, StaticSecrets, standalone_dependencies
 from freehold_controllers.common.claim_gc import ClaimCollector
 from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
 from freehold_controllers.runtime.worker import RetryableError
@@ -38,8 +40,6 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.registry.guard import RegistryOptions
-from freehold_controllers.verify.memory_api import deep_copy
-from freehold_controllers.verify.standalone import FixedConnector, ListRecorder, StaticSecrets, standalone_dependencies
 from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.memory_kube import MemoryKube
 

@@ -11,7 +11,6 @@ import pytest
 
 from freehold.api.resource import ResourceType
 from freehold.claims.model import CLAIM
-from freehold.cli.takeover import steps
 from freehold.kube.objects import NAMESPACES, Object
 from freehold.snowflake.client.session import Session
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -22,6 +21,7 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import CLUSTER_NAMESPACE, installation_id
 from freehold.snowflake.registry.markers import Installation, Marker, RegistryState
 from freehold.snowflake.registry.setup import render_setup
+from freehold_cli.takeover import steps
 from freehold_controllers.snowflake.registry.sync import RegistrySync
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.emulated_account import InterceptedClient

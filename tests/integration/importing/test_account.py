@@ -14,11 +14,11 @@ from typer.testing import CliRunner, Result
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import claim_store
 from freehold.claims.model import Holder, new_claim
-from freehold.cli.main import app
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import SECRETS, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_cli.main import app
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.processes.emulator import EmulatorProcess
 

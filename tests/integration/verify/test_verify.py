@@ -16,11 +16,11 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner, Result
 
-from freehold.cli.main import app
-from freehold_controllers.verify import command, lifecycle, samples
-from freehold_controllers.verify.run import Run
-from freehold_controllers.verify.safety import Limits
-from freehold_controllers.verify.samples import SKIPPED, VERIFIED
+from freehold_cli.main import app
+from freehold_cli.verify import command, lifecycle, samples
+from freehold_cli.verify.run import Run
+from freehold_cli.verify.safety import Limits
+from freehold_cli.verify.samples import SKIPPED, VERIFIED
 from freehold_devstack.base.processes import wait_until
 from tests.harness.polling import TIMEOUT_SECONDS
 from tests.harness.processes.emulator import EmulatorProcess

@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from freehold.api.resource import ResourceType
+from freehold.kube.memory import deep_copy
 from freehold.kube.objects import Object
-from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.fakes.reconciler import CrashingKube, FrozenReflector
 from tests.reliability.model.faults import FaultInjector
 

@@ -14,11 +14,11 @@ from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
 from freehold.kube import objects
 from freehold.kube.getter import live_getter
+from freehold.kube.memory import StorageKey, deep_copy
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.verify.memory_api import StorageKey, deep_copy
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS

@@ -15,9 +15,6 @@ from unittest.mock import patch
 from freehold.base.clock import monotonic
 from freehold.base.sql import Sql, keywords
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
-from freehold.cli.plan import session
-from freehold.cli.plan.output import PlanEntry
-from freehold.importing.reader import AccountReader
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
@@ -35,6 +32,9 @@ from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_cli.importers.reader import AccountReader
+from freehold_cli.plan import session
+from freehold_cli.plan.output import PlanEntry
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler

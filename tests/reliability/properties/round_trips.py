@@ -12,20 +12,20 @@ import yaml
 
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.catalog.crd_rules import find_violations
-from freehold.importing.access.resources import GRANT_KINDS
-from freehold.importing.account.claimed import Claimed
-from freehold.importing.account.read import read_account
-from freehold.importing.account.scope import ImportScope
-from freehold.importing.inventory import Inventory
-from freehold.importing.manifests import KUSTOMIZATION, RenderOptions, render_folder
-from freehold.importing.reader import Progress
-from freehold.importing.result import ImportedResource, ImportResult
-from freehold.importing.selection import Selection
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_references
+from freehold_cli.importers.access.resources import GRANT_KINDS
+from freehold_cli.importers.account.claimed import Claimed
+from freehold_cli.importers.account.read import read_account
+from freehold_cli.importers.account.scope import ImportScope
+from freehold_cli.importers.inventory import Inventory
+from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, render_folder
+from freehold_cli.importers.reader import Progress
+from freehold_cli.importers.result import ImportedResource, ImportResult
+from freehold_cli.importers.selection import Selection
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
 from tests.reliability.properties.generators import prerequisites

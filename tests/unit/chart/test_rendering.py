@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from freehold.claims.acquire import ROLLBACK_TIMEOUT_SECONDS
-from freehold.cli.doctor.admission import POLICIES
+from freehold_cli.doctor.admission import POLICIES
 from freehold_webhook.admission import DECISION_TIMEOUT_SECONDS
 from tests.harness.chart.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
 from tests.harness.paths import ROOT

@@ -18,12 +18,12 @@ from freehold.admission.validate import spec_error
 from freehold.api.common import ReferenceWithKind
 from freehold.api.model import Model, nested_model
 from freehold.api.text import Names, NamesByKey, declarations
+from freehold.kube.memory import deep_copy
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import name_attributes
-from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.hostile.specs import known_specs
 
 OTHER = "OTHER"

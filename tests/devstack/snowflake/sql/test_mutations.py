@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from freehold_controllers.verify.memory_api import deep_copy
+from freehold.kube.memory import deep_copy
 from freehold_devstack.snowflake.catalog.effects import format_effects
 from freehold_devstack.snowflake.catalog.store import RecordChange
 from freehold_devstack.snowflake.engine.dispatch import execute

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from freehold.kube.memory import deep_copy
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.common import CLUSTERS
-from freehold_controllers.verify.memory_api import deep_copy
 
 OWNER = ChildOwner(CLUSTERS, "dbs", "orders", "u-1")
 

@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner, Result
 
-from freehold.cli.login import session
-from freehold.cli.main import app
-from freehold.importing.reader import AccountReader
+from freehold_cli.importers.reader import AccountReader
+from freehold_cli.login import session
+from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
 from tests.harness.fakes.estate import Estate

@@ -10,12 +10,12 @@ from typing import Any
 from freehold.api.resource import ResourceType
 from freehold.base import context
 from freehold.kube.informer import Reflector
+from freehold.kube.memory import deep_copy
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.worker import Result, RetryableError
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
-from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig

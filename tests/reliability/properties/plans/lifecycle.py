@@ -11,9 +11,9 @@ from freehold.admission.validate import spec_error
 from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.api.reasons import Reason
 from freehold.base.sql import MASK
-from freehold.cli.plan.manifests import check_crd
-from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.kube.objects import Object
+from freehold_cli.plan.manifests import check_crd
+from freehold_cli.plan.output import PlanAction, PlanEntry
 from freehold_devstack.snowflake.engine.state import StateLine
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree

@@ -54,6 +54,6 @@ async def test_denied_binding_does_not_block_the_other_bindings(env: PropertyEnv
 async def test_unplanned_statement_next_to_a_denied_binding_is_detected(
     env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("freehold.cli.plan.grants.build_statements", lambda *_, **__: [])
+    monkeypatch.setattr("freehold_cli.plan.grants.build_statements", lambda *_, **__: [])
     with pytest.raises(AssertionError, match="the plan denies a change that is applied"):
         await apply_next_to_an_unmanaged_grant(env)

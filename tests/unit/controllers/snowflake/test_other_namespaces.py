@@ -13,13 +13,13 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Provider, claim_store
 from freehold.claims.model import Holder, ObjectProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
-from freehold.cli.login.provider import LoginResolver
 from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_cli.login.provider import LoginResolver
 from freehold_controllers.snowflake.released_claims import ReleasedClaimCollector
 from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.memory_kube import MemoryKube

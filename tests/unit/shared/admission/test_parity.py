@@ -19,10 +19,6 @@ from freehold.catalog.registry import DECLARED_KINDS
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import Holder
 from freehold.claims.store import ClaimStore
-from freehold.cli.explanation import CheckResult, ExplainRequest, explain_resource
-from freehold.cli.plan import session
-from freehold.cli.plan.output import PlanAction, PlanEntry
-from freehold.cli.plan.postgres import plan_postgres
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import CONFIG_MAPS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -31,6 +27,10 @@ from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_cli.explanation import CheckResult, ExplainRequest, explain_resource
+from freehold_cli.plan import session
+from freehold_cli.plan.output import PlanAction, PlanEntry
+from freehold_cli.plan.postgres import plan_postgres
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
@@ -582,7 +582,7 @@ async def test_cli_notes_a_privileged_role_and_still_checks_the_claim() -> None:
 async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: pytest.MonkeyPatch) -> None:
     site = Installation(CASES["second owner"])
     await site.apply(*A_DATABASE[0])
-    monkeypatch.setattr("freehold.cli.plan.snowflake.check_admission", AsyncMock(return_value=None))
+    monkeypatch.setattr("freehold_cli.plan.snowflake.check_admission", AsyncMock(return_value=None))
     new = Object({"kind": "Database", "metadata": {"name": "x", "namespace": "n"}, "spec": DATABASE})
     (entry,) = await site.plan(new) or ()
     assert entry.action is PlanAction.DENY

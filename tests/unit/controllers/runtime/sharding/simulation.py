@@ -13,13 +13,13 @@ from typing import Any, TypeVar
 from freehold.api.resource import ResourceType
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Unavailable
+from freehold.kube.memory import StorageKey
 from freehold.kube.objects import Object, Page
 from freehold.kube.sharding import SHARD_COUNT
 from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_controllers.runtime.sharding.membership import Replica as Member
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.runtime.sharding.peers import OverlappingInstallations
-from freehold_controllers.verify.memory_api import StorageKey
 from tests.harness.fakes.memory_kube import MemoryKube
 
 T = TypeVar("T")

@@ -10,13 +10,13 @@ import pytest
 from freehold.api.annotations import ABANDON, FORCE_DESTROY
 from freehold.base.identity import digest
 from freehold.claims.model import CLAIM
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.markers import marker_name
+from freehold_cli.plan.output import PlanAction
 from tests.harness.tenants.clusters import IN_REGISTRY, REGISTRY, Cluster, on_objects
 
 WAREHOUSE = {"name": "W", "comment": "ours"}

@@ -9,11 +9,11 @@ import pytest
 
 from freehold.admission.result import Outcome
 from freehold.catalog.resolve import claim_store
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.getter import live_getter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold_cli.plan.output import PlanAction
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest

@@ -9,11 +9,6 @@ import pytest
 import typer
 from typer.testing import CliRunner
 
-from freehold.cli.doctor import registry as doctor
-from freehold.cli.doctor.findings import FindingStatus
-from freehold.cli.doctor.installation import Installation
-from freehold.cli.main import app
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
@@ -21,6 +16,11 @@ from freehold.snowflake.planner import role_script
 from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.sql.script import ScriptPolicy
+from freehold_cli.doctor import registry as doctor
+from freehold_cli.doctor.findings import FindingStatus
+from freehold_cli.doctor.installation import Installation
+from freehold_cli.main import app
+from freehold_cli.plan.output import PlanAction
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
 from tests.harness.fakes.reconciler import DEFINITIONS, build_dependencies
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.cli.plan import session
-from freehold.cli.plan.output import PlanAction, PlanEntry
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_cli.plan import session
+from freehold_cli.plan.output import PlanAction, PlanEntry
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 SPEC = {"name": "S"}

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from freehold.api.annotations import FORCE_DESTROY
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold_cli.plan.output import PlanAction
 from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
 from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.reliability.model.resync.controller import started

@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 
 from freehold.claims.model import CLAIM
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer import grant_listings, object_listings
 from freehold.snowflake.planner.grants.undeclared import RESTORE_DELAY
+from freehold_cli.plan.output import PlanAction
 from freehold_controllers.runtime.worker import RetryAfter
 from freehold_controllers.snowflake.managed.grants.handler import MAX_WAIT
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler

@@ -13,13 +13,13 @@ from freehold.api.annotations import FINALIZER
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import CLAIM
 from freehold.kube.informer import Reflector
+from freehold.kube.memory import deep_copy
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.verify.memory_api import deep_copy
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 GRANT = "GrantPrivilegesToAccountRole"

@@ -16,10 +16,10 @@ from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, T
 from freehold.catalog.resolve import claim_store, resolve_holder
 from freehold.claims.acquire import garbage_collect
 from freehold.claims.store import ClaimStore
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_cli.plan.output import PlanAction
 from tests.harness.claim_records import record_of
 from tests.harness.fakes.estate import Estate, crashed_estates
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
+from freehold_cli.plan.output import PlanAction
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 

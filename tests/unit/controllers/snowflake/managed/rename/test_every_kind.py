@@ -12,8 +12,6 @@ from unittest.mock import AsyncMock
 import pytest
 
 from freehold.base.identifiers import qualified, quote, split
-from freehold.cli.plan.output import PlanAction
-from freehold.cli.plan.renames import SQL_BODIES_WARNING
 from freehold.kube.objects import Key
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown
@@ -22,6 +20,8 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.planner.role_options import AbsenceProof
+from freehold_cli.plan.output import PlanAction
+from freehold_cli.plan.renames import SQL_BODIES_WARNING
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate

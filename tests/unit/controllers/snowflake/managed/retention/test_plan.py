@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.cli.plan.output import PlanAction
 from freehold.kube.objects import Key
+from freehold_cli.plan.output import PlanAction
 from tests.harness.fakes.estate import Estate
 
 IN_SCHEMA = {"databaseName": "D", "schemaName": "PUBLIC"}

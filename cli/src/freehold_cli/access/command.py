@@ -1,0 +1,57 @@
+"""`freehold access`: show what a user or role can reach, or who can read a table, and through which resources."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import typer
+
+from freehold.base.identifiers import InvalidName, split
+from freehold_cli import console
+from freehold_cli.login.run import run_with_login
+from freehold_cli.options import AccessFormat, AccessOptions, LoginOptions, Subject
+
+if TYPE_CHECKING:
+    from freehold_cli.access.answer import Answer
+    from freehold_cli.login.session import Login
+
+
+_FORMS = {
+    Subject.ROLE: ((1, 2), "ROLE or DATABASE.ROLE"),
+    Subject.USER: ((1,), "USER"),
+    Subject.TABLE: ((3,), "DATABASE.SCHEMA.TABLE"),
+}
+
+
+def show_access(subject: Subject, name: str, login: LoginOptions, options: AccessOptions) -> None:
+    """Print the answer. Exit with 1 if it is incomplete."""
+    parts = _parse_name(subject, name)
+
+    async def ask(session: Login) -> Answer:
+        from freehold_cli.access import answer  # noqa: PLC0415  # It needs the driver, an optional dependency.
+
+        if subject is Subject.TABLE:
+            return await answer.for_table(session, parts, expand=options.expand)
+        return await answer.for_principal(session, parts, is_user=subject is Subject.USER, expand=options.expand)
+
+    result = run_with_login(ask, login, provider_config=options.provider_config, namespace=options.namespace)
+    if options.output is AccessFormat.JSON:
+        console.print_json(result.document)
+    else:
+        result.tree.print()
+    for problem in result.problems:
+        console.error(f"the answer is incomplete: {problem}")
+    if result.problems:
+        raise typer.Exit(console.EXIT_FAILURE)
+
+
+def _parse_name(subject: Subject, text: str) -> tuple[str, ...]:
+    lengths, form = _FORMS[subject]
+    remedy = f"use {form}, and double-quote a part that has lowercase letters or special characters"
+    try:
+        parts = split(text)
+    except InvalidName as error:
+        raise console.fail(f"{error}; {remedy}", console.EXIT_USAGE) from error
+    if len(parts) not in lengths:
+        raise console.fail(f"invalid {subject} name {text!r}; {remedy}", console.EXIT_USAGE)
+    return parts

@@ -1,0 +1,124 @@
+"""The subcommands of `freehold claims`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from freehold.base.option_groups import with_option_groups
+from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
+from freehold_cli.options import (
+    AccountOption,
+    AllowedHostsOption,
+    ClaimListOptions,
+    ClassOption,
+    ContextOption,
+    NamespaceOption,
+    OutputFormat,
+    OutputOption,
+    TransferOptions,
+)
+
+app = typer.Typer(name="claims", help="Inspect, transfer and release ownership claims.", no_args_is_help=True)
+
+
+ClaimArgument = Annotated[
+    str, typer.Argument(metavar="CLAIM", help="Name of the claim or of its object, such as DB.SCHEMA.TABLE.")
+]
+
+
+@app.command()
+def takeover(
+    source: Annotated[
+        str | None,
+        typer.Option(
+            "--from", metavar="INSTALLATION", help="ID or name of the old installation. Omit it to list them."
+        ),
+    ] = None,
+    provider: Annotated[
+        str | None,
+        typer.Option(metavar="NAMESPACE/NAME", help="ProviderConfig that declares the registry, if there are several."),
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
+    timeout: Annotated[int, typer.Option(min=0, help="Seconds to wait for the claims to be rebuilt.")] = 1800,
+    allowed_hosts: AllowedHostsOption = DEFAULT_ALLOWED_HOSTS,
+    context: ContextOption = None,
+) -> None:
+    """Take over the objects of another installation, which then sends no more statements. No object is changed.
+
+    Run it against the new cluster. It is safe to run again.
+    """
+    from freehold_cli.takeover.command import take_over
+
+    take_over(source=source, provider=provider, yes=yes, timeout=timeout, allowed_hosts=allowed_hosts, context=context)
+
+
+@app.command("list")
+@with_option_groups
+def list_(options: ClaimListOptions) -> None:
+    """List claims, showing which resource owns which object."""
+    from freehold_cli.claims import list_claims
+
+    list_claims(options)
+
+
+@app.command()
+def show(
+    claim: ClaimArgument,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """Show the details and the liveness of a claim."""
+    from freehold_cli.claims import show_claim
+
+    show_claim(claim=claim, account=account, namespace_class=namespace_class, output=output, context=context)
+
+
+@app.command()
+def explain(
+    kind: Annotated[str | None, typer.Argument(metavar="KIND", help="Kind of the resource, or its short name.")] = None,
+    name: Annotated[str | None, typer.Argument(metavar="[NAMESPACE/]NAME", help="Name of the resource.")] = None,
+    file: Annotated[
+        Path | None,
+        typer.Option(
+            "--filename", "-f", help="Explain the manifests in this file or directory. Use - for standard input."
+        ),
+    ] = None,
+    namespace: NamespaceOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """Explain why a resource is or would be denied. Runs the admission checks without changing anything."""
+    from freehold_cli.claims import explain_resources
+
+    explain_resources(kind=kind, name=name, file=file, namespace=namespace, output=output, context=context)
+
+
+@app.command()
+def release(
+    claim: ClaimArgument,
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation prompt.")] = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Release the claim even if it is live or its liveness is unknown.")
+    ] = False,
+    context: ContextOption = None,
+) -> None:
+    """Release a claim whose holder no longer exists. The object is not changed, and its next owner must adopt it."""
+    from freehold_cli.claims import release_claim
+
+    release_claim(claim=claim, account=account, namespace_class=namespace_class, yes=yes, force=force, context=context)
+
+
+@app.command()
+@with_option_groups
+def transfer(options: TransferOptions) -> None:
+    """Let another namespace take over a retained object, or all objects of a namespace. No SQL is sent."""
+    from freehold_cli.claims import transfer_claims
+
+    transfer_claims(options)

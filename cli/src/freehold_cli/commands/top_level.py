@@ -1,0 +1,152 @@
+"""The commands that have no subcommands."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+from typer.core import TyperCommand
+
+from freehold.base.option_groups import with_option_groups
+from freehold_cli.options import (
+    AccessOptions,
+    AccountOption,
+    ClassOption,
+    ContextOption,
+    LoginOptions,
+    OutputFormat,
+    OutputOption,
+    PlanOptions,
+    RoleScriptOptions,
+    Subject,
+    VerifyOptions,
+)
+
+app = typer.Typer()
+
+
+@app.command()
+@with_option_groups
+def access(
+    subject: Annotated[
+        Subject,
+        typer.Argument(
+            metavar="role|user|table",
+            case_sensitive=False,
+            help="role and user show what they can reach. table shows who can read a table or view.",
+        ),
+    ],
+    name: Annotated[
+        str, typer.Argument(metavar="NAME", help="Name in Snowflake. Unquoted parts are uppercased, as in SQL.")
+    ],
+    *,
+    login: LoginOptions,
+    options: AccessOptions,
+) -> None:
+    """Show what a role or user can reach, or who can read a table, with the resource that selects each grant.
+
+    Exits with 1 if the object is not found or the answer is incomplete.
+    """
+    from freehold_cli.access.command import show_access
+
+    show_access(subject, name, login, options)
+
+
+@app.command()
+def doctor(
+    namespace: Annotated[
+        str | None, typer.Option("--namespace", "-n", help="Namespace of the installation. Detected by default.")
+    ] = None,
+    provider: Annotated[
+        str | None, typer.Option(metavar="NAMESPACE/NAME", help="Log in to Snowflake with only this ProviderConfig.")
+    ] = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """Check a running installation and suggest fixes.
+
+    Makes no changes. Exits with 1 if a check finds an error, and with 2 if no installation can be reached.
+    """
+    from freehold_cli.doctor.command import check_installation
+
+    check_installation(namespace=namespace, provider=provider, output=output, context=context)
+
+
+@app.command()
+def kinds() -> None:
+    """List the Snowflake kinds and their short names."""
+    from freehold_cli.kinds import print_kinds
+
+    print_kinds()
+
+
+class PlanCommand(TyperCommand):
+    """A command that exits with 1 on usage errors, because a pipeline would interpret 2 as pending changes."""
+
+    def parse_args(self, *arguments: Any) -> Any:
+        """Parse the arguments, replacing the exit code of usage errors."""
+        try:
+            return super().parse_args(*arguments)
+        except Exception as error:
+            if getattr(error, "exit_code", None) == 2:
+                setattr(error, "exit_code", 1)  # noqa: B010  # The class is private to typer.
+            raise
+
+
+@app.command(cls=PlanCommand)
+@with_option_groups
+def plan(options: PlanOptions) -> None:
+    """Preview the changes that applying manifests would make.
+
+    Only reads from the cluster and, for Snowflake kinds, from the account. A role that can see the objects is
+    sufficient.
+
+    Exits with 0 if there are no changes, 2 if there are changes, and 1 if a resource is denied or cannot be planned.
+    With --offline, it exits with 0 instead of 2.
+    """
+    from freehold_cli.plan.command import plan_manifests
+
+    plan_manifests(options)
+
+
+@app.command()
+@with_option_groups
+def role_script(options: RoleScriptOptions) -> None:
+    """Print SQL that creates Freehold's least-privilege role."""
+    from freehold_cli.role_script import print_role_script
+
+    print_role_script(options)
+
+
+@app.command()
+@with_option_groups
+def verify(options: VerifyOptions, login: LoginOptions) -> None:
+    """Test Freehold against a Snowflake account, with temporary objects.
+
+    Takes the sample of each kind through create, idle, change, rename, drift, adopt and delete, and checks the
+    assumptions that ownership rests on. Needs no cluster. Exits with 1 if a kind
+    fails, an assumption does not hold or an object cannot be dropped.
+    """
+    from freehold_cli.verify.command import run
+
+    run(options, login)
+
+
+@app.command()
+def whoowns(
+    name: Annotated[
+        str,
+        typer.Argument(
+            metavar="OBJECT",
+            help="Object name, such as DB.SCHEMA.TABLE or 'DB.S.F(INT)'. Unquoted parts are uppercased, as in SQL.",
+        ),
+    ],
+    account: AccountOption = None,
+    namespace_class: ClassOption = None,
+    output: OutputOption = OutputFormat.TABLE,
+    context: ContextOption = None,
+) -> None:
+    """Show which resource owns an object. Searches all accounts and object classes by default."""
+    from freehold_cli.whoowns import print_owners
+
+    print_owners(name=name, account=account, namespace_class=namespace_class, output=output, context=context)

@@ -1,0 +1,146 @@
+"""`freehold doctor`: run health checks against an installation and print the findings."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import asdict
+from functools import partial
+from typing import Any
+
+import typer
+from pydantic import ValidationError
+from rich.table import Table
+from rich.text import Text
+
+from freehold.api.model import format_validation_error
+from freehold.kube.client import KubeClient
+from freehold.kube.errors import ApiError, Forbidden
+from freehold_cli import console
+from freehold_cli.cluster import run_in_cluster
+from freehold_cli.doctor import admission, cnpg, resources, sharding, tenants
+from freehold_cli.doctor.findings import Finding, Findings, FindingStatus
+from freehold_cli.doctor.installation import Installation, check_crds, check_deployments, check_rbac, find_installations
+from freehold_cli.options import OutputFormat
+
+Check = Callable[[Installation], Findings]
+DoctorReport = Mapping[str, Sequence[Finding]]
+"""Findings by check name."""
+
+_STYLES = {
+    FindingStatus.OK: "green",
+    FindingStatus.WARNING: "yellow",
+    FindingStatus.ERROR: "bold red",
+    FindingStatus.UNKNOWN: "magenta",
+}
+
+
+def check_installation(
+    *, namespace: str | None, provider: str | None, output: OutputFormat, context: str | None
+) -> None:
+    """Run all checks, print the findings and exit."""
+    checks: Mapping[str, Check] = {
+        "deployments": check_deployments,
+        "crds": check_crds,
+        "rbac": check_rbac,
+        "certificates": admission.check_certificates,
+        "webhook": admission.check_webhook,
+        "policies": admission.check_policies,
+        "leases": sharding.check_leases,
+        "clock": sharding.check_clocks,
+        "cnpg": cnpg.check_cnpg,
+        "providers": resources.check_providers,
+        "tenants": tenants.check_tenants,
+        "privileges": partial(_check_in_snowflake, provider=provider, name="privileges"),
+        "registry": partial(_check_in_snowflake, provider=provider, name="registry"),
+        "resources": resources.check_resources,
+        "claims": resources.check_claims,
+    }
+
+    async def run_checks(kube: KubeClient) -> tuple[Installation, DoctorReport]:
+        target = _single_installation(await find_installations(kube, namespace))
+        return target, {name: await _run_check(name, check, target) for name, check in checks.items()}
+
+    installation, report = run_in_cluster(run_checks, context)
+    counts = Counter(each.status for findings in report.values() for each in findings)
+    if output is OutputFormat.JSON:
+        console.print_json({"healthy": not counts[FindingStatus.ERROR], **_report_to_json(installation, report)})
+    else:
+        _print_report(installation, report, counts)
+    raise typer.Exit(console.EXIT_FAILURE if counts[FindingStatus.ERROR] else 0)
+
+
+def _single_installation(candidates: Sequence[Installation]) -> Installation:
+    if not candidates:
+        raise console.fail("no Freehold installation found; use another --namespace or --context", console.EXIT_USAGE)
+    if len(candidates) > 1:
+        namespaces = ", ".join(each.namespace for each in candidates)
+        raise console.fail(f"Freehold is installed in {namespaces}; choose one with --namespace", console.EXIT_USAGE)
+    return candidates[0]
+
+
+async def _run_check(name: str, check: Check, installation: Installation) -> Sequence[Finding]:
+    """Run one check. A check that cannot run yields an UNKNOWN finding, so the other checks continue."""
+    try:
+        with console.err.status(f"checking {name}"):
+            return [each async for each in check(installation)]
+    except ApiError as error:
+        remedy = "run this as a cluster administrator" if isinstance(error, Forbidden) else "fix the errors and retry"
+        return [Finding(FindingStatus.UNKNOWN, f"not checked: {error}", remedy)]
+    except ValidationError as error:
+        return [
+            Finding(
+                FindingStatus.UNKNOWN,
+                f"not checked: {format_validation_error(error)}",
+                "use the CLI version that matches the installation",
+            )
+        ]
+
+
+async def _check_in_snowflake(installation: Installation, provider: str | None, name: str) -> Findings:
+    try:
+        # The Snowflake driver is an optional dependency of the CLI.
+        from freehold_cli.doctor.privileges import check_privileges  # noqa: PLC0415
+        from freehold_cli.doctor.registry import check_registries  # noqa: PLC0415
+    except ImportError:
+        yield Finding(
+            FindingStatus.UNKNOWN, "the Snowflake driver is not installed", "pip install 'freehold[snowflake]'"
+        )
+        return
+    async for each in {"privileges": check_privileges, "registry": check_registries}[name](installation, provider):
+        yield each
+
+
+def _report_to_json(installation: Installation, report: DoctorReport) -> Mapping[str, Any]:
+    containers = {each: installation.pod_spec(each)["containers"][0] for each in installation.deployments}
+    return {
+        "time": installation.kube.server_time,
+        "namespace": installation.namespace,
+        "name": installation.name,
+        "version": installation.version,
+        # Omit the environment, which may contain a proxy password.
+        "components": {name: {"image": each["image"], "args": each.get("args")} for name, each in containers.items()},
+        "findings": [{"check": check, **asdict(each)} for check, findings in report.items() for each in findings],
+    }
+
+
+def _print_report(installation: Installation, report: DoctorReport, counts: Mapping[FindingStatus, int]) -> None:
+    table = Table.grid(padding=(0, 2))
+    table.add_column(style="bold", no_wrap=True)
+    table.add_column(no_wrap=True)
+    table.add_column(overflow="fold")
+    for check, findings in report.items():
+        for index, each in enumerate(findings):
+            table.add_row(
+                "" if index else check,
+                Text(each.status, _STYLES[each.status]),
+                Text(console.escape_unprintable(each.message)),
+            )
+            if each.remedy:
+                table.add_row("", "", Text(f"→ {console.escape_unprintable(each.remedy)}", "cyan"))
+    console.out.print(Text(f"Freehold {installation.version} in namespace {installation.namespace}\n", "bold"))
+    console.out.print(table, soft_wrap=False)
+    console.out.line()
+    console.out.print(
+        Text(", ").join(Text(f"{each}: {counts[each]}", _STYLES[each]) for each in FindingStatus if counts[each])
+    )

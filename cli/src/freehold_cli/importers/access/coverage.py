@@ -1,0 +1,76 @@
+"""The resources whose claims select a grant."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Name
+from freehold.claims.model import Claim, ClaimSpec, Holder
+from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_grants import Grantee
+from freehold.snowflake.planner.grants.rule import parse_rule, selectors_on
+from freehold.snowflake.sql import bindings
+from freehold_cli.importers.access.held import OWNERSHIP, HeldGrant
+
+
+class Coverage:
+    """The claims of one account, indexed by the grants that they select. A Released claim selects no grant."""
+
+    def __init__(self, claims: Iterable[Claim] = ()) -> None:
+        # Ownership has one claim whichever role is the owner, so its grantee is None.
+        self._selectors: defaultdict[tuple[Grantee | None, Parts], list[tuple[Selector, ClaimSpec]]] = defaultdict(list)
+        self._role_access: defaultdict[Grantee, set[str]] = defaultdict(set)
+        for claim in (each.spec for each in claims if each.spec.held):
+            # A claim from a newer release may name a type that is not known.
+            with suppress(InvalidName, KeyError):
+                grantee, selectors = _parse_claim(claim)
+                for each in selectors:
+                    self._selectors[grantee, each.prefix].append((each, claim))
+                if entry := parse_entry(claim.identity.identity.name):
+                    self._role_access[Grantee.role(entry.role)].add(claim.holder.namespaced_name)
+
+    def holders(self, held: HeldGrant, inventory: Inventory | None = None) -> list[Holder]:
+        """Return the sorted resources that declare a grant, or else those whose future grants have made it.
+
+        The owner of an object is declared by a GrantOwnership or by the object's own resource. `inventory` tells an
+        Iceberg table from a table, which SHOW GRANTS may not.
+        """
+        selecting = list(self._selecting(held, inventory or Inventory()))
+        declaring = [claim for selector, claim in selecting if not selector.only_later]
+        found = declaring or [claim for _, claim in selecting if _is_later(held, claim)]
+        unique = {each.holder.key: each.holder for each in found}
+        return [unique[key] for key in sorted(unique)]
+
+    def count_role_access(self, role: Grantee) -> int:
+        """Return the number of RoleAccess resources that a role has."""
+        return len(self._role_access.get(role, ()))
+
+    def _selecting(self, held: HeldGrant, inventory: Inventory) -> Iterator[tuple[Selector, ClaimSpec]]:
+        grant = held.grant
+        grantee = None if grant.privilege == OWNERSHIP else held.grantee
+        for depth in range(len(grant.parts) + 1):
+            for selector, claim in self._selectors.get((grantee, grant.parts[:depth]), ()):
+                if selector.selects(grant, inventory):
+                    yield selector, claim
+
+
+def _parse_claim(claim: ClaimSpec) -> tuple[Grantee | None, Iterable[Selector]]:
+    identity = claim.identity.identity
+    name = identity.name
+    if isinstance(name, Name):
+        return None, selectors_on(OWNERSHIP, (identity.namespace_class, name))
+    if identity.grantee_hash:
+        return parse_rule(name)
+    if str(name.elements[0]).startswith(f"{OWNERSHIP} ON "):
+        # Each transferred object has a claim of its own.
+        return None, [each for each in selectors_on(OWNERSHIP, bindings.parse_ownership(name)) if not each.is_pattern]
+    return None, ()
+
+
+def _is_later(held: HeldGrant, claim: ClaimSpec) -> bool:
+    """Return True if a grant is not older than the future grant of a claim."""
+    since = claim.grant.future_since if claim.grant else None
+    return since is not None and held.created_on is not None and held.created_on >= since

@@ -1,0 +1,166 @@
+"""Import of policy attachments, tag values and other bindings that are not grants.
+
+The searches of a kind find its bindings. Each one is then observed as the controller will observe it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from pydantic import ValidationError
+
+from freehold.base.identity import Binding, Name, namespace_class_of
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import BindingSearch, FoundBinding
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import PARSE_ERRORS, Observation
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold_cli.importers import specs
+from freehold_cli.importers.account.details import Details
+from freehold_cli.importers.account.objects import kinds_by_listing, reserved_hashes
+from freehold_cli.importers.account.scope import ImportScope, describe, is_relation, is_system_object
+from freehold_cli.importers.account.values import NotConvertible, observed_spec
+from freehold_cli.importers.inventory import ListedObject, ListedType, is_rejection
+from freehold_cli.importers.reader import TAG
+from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
+
+_ACCOUNT = Target("ACCOUNT", ())
+
+
+@dataclass(frozen=True, slots=True)
+class _Lookup:
+    """One statement of a search."""
+
+    kind: Kind
+    search: BindingSearch
+    target: Target
+    database: str
+
+
+@dataclass(frozen=True, slots=True)
+class BindingImporter:
+    """Imports the bindings of the selected objects, except for those whose hash is in `reserved`."""
+
+    scope: ImportScope
+    details: Details
+    reserved: Collection[str]
+
+    async def read(self) -> ImportResult:
+        """Return a resource for each binding, or the reason that it has none."""
+        kinds = [each for each in KINDS.values() if self.scope.is_requested(each)]
+        lookups = [
+            each for kind in kinds for search in kind.imports.searches for each in await self._plan(kind, search)
+        ]
+        results = await self.scope.progress.map("Reading attachments", self._look_up, lookups)
+        return ImportResult.merge(results)
+
+    async def _plan(self, kind: Kind, search: BindingSearch) -> list[_Lookup]:
+        scope, required = self.scope, list[ListedObject]()
+        for listed, kinds in kinds_by_listing().items():
+            if kinds[0].object_type == search.requires and not (required := [*await scope.inventory.objects(listed)]):
+                return []
+        if search.requires in search.types:
+            # A policy can be attached to selected objects from any schema.
+            targets = [Target(search.requires, each.parts) for each in required]
+        else:
+            targets = [_ACCOUNT] if _ACCOUNT.object_type in search.types and scope.selection.is_whole_account else []
+            for listed, kinds in kinds_by_listing().items():
+                # Each table would cost a statement.
+                is_wanted = kind.name in scope.selection.kinds or not is_relation(kinds[0])
+                if kinds[0].securable in search.types and is_wanted:
+                    targets += await self._holders(listed, kinds[0])
+        return [_Lookup(kind, search, each, required[0].parts[0] if required else "") for each in targets]
+
+    async def _holders(self, listed: ListedType, kind: Kind) -> Sequence[Target]:
+        return [
+            Target(kind.securable, each.parts, each.name.arguments)
+            for each in await self.scope.listed(listed, kind.object_type)
+            if not is_system_object(kind, each)
+            and not kind.unreadable_reason(each.row)
+            and not (is_relation(kind) and kind.adoption.check(Observation(each.row)))
+        ]
+
+    async def _look_up(self, lookup: _Lookup) -> ImportResult:
+        kind, target = lookup.kind, lookup.target
+        source = f"{kind.name} of {_describe(target)}"
+        try:
+            rows = await self.details.shared(lookup.search.query(target, lookup.database))
+            found = {repr(each): each for row in rows for each in lookup.search.read(target, row)}
+            return ImportResult.merge([await self._read(kind, each) for each in found.values()])
+        except SnowflakeError as error:
+            if not is_rejection(error):
+                raise
+            return ImportResult(not_visible=(f"{source}: {error}",))
+        except PARSE_ERRORS:
+            return ImportResult(skipped=(Skipped(source, "a row is not recognized", is_failure=True),))
+
+    async def _read(self, kind: Kind, found: FoundBinding) -> ImportResult:
+        scope, reader = self.scope, self.scope.reader
+        if not await self._is_selected(found.holder):
+            return ImportResult()
+        parts = tuple(str(each) for each in found.values.values())
+        source = f"{kind.name} {' '.join(parts)}"
+        if (partial := _identifying_spec(kind, found)) is None:
+            return ImportResult(skipped=(Skipped(source, f"not supported by {kind.name}"),))
+        (binding,) = specs.managed_names(kind, partial)
+        identity, target = scope.identity(kind.object_class, binding), kind.target_for(binding)
+        if identity.hash in self.reserved:
+            return ImportResult()
+        if reason := scope.claimed.reason(identity):
+            return ImportResult(skipped=(Skipped(source, reason),))
+        observation = await reader.snowflake.observe(
+            reader.settings, kind, target, "deep", TAG, details=kind.query_names
+        )
+        if observation is None or observation.unreadable:
+            return ImportResult(not_visible=(f"{source}: {observation.unreadable}",) if observation else ())
+        try:
+            observed = observed_spec(kind, found.values, observation)
+        except NotConvertible as error:
+            return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),))
+        hashes = set(reserved_hashes(scope, kind, target, observed.spec))
+        if not hashes.isdisjoint(self.reserved):
+            return ImportResult()
+        if hashes & scope.claimed.hashes:
+            return ImportResult(skipped=(Skipped(source, "already claimed"),))
+        # The owner of the object may not see the policy or tag, and would then set it again.
+        spec = {**observed.values, **scope.use_role(kind.system_role or reader.session.role)}
+        return ImportResult(
+            (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),)
+        )
+
+    async def _is_selected(self, holder: Target | None) -> bool:
+        selection = self.scope.selection
+        if holder is None:
+            return selection.has_owner(None)
+        if not selection.has_object(holder.object_type, holder.parts):
+            return False
+        for listed, kinds in kinds_by_listing().items() if selection.owners else ():
+            if namespace_class_of(kinds[0].securable) == namespace_class_of(holder.object_type):
+                for each in await self.scope.inventory.objects(listed, holder.parts[:-1]):
+                    if each.name == Name(holder.parts, holder.arguments):
+                        return selection.has_owner(await self.details.owner(kinds[0], holder, each.row))
+        return not selection.owners
+
+
+def _identifying_spec(kind: Kind, found: FoundBinding) -> SnowflakeSpec | None:
+    """Return a spec that has only the identifying fields, or None if one of them is invalid."""
+    try:
+        return kind.spec.model_validate(found.values)
+    except ValidationError as error:
+        is_valid = all(each["type"] == "missing" for each in error.errors())
+        values: dict[str, Any] = dict(found.values)
+        return kind.spec.model_construct(**values) if is_valid else None
+
+
+def _name_parts(binding: Name | Binding, values: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the parts of the objects that a binding names, or else its identifying values."""
+    names = binding.names if isinstance(binding, Binding) else ()
+    return tuple(part for _, name in names for part in name.parts) or values
+
+
+def _describe(target: Target) -> str:
+    return describe(target.object_type, Name(target.parts, target.arguments)) if target.parts else "the account"

@@ -1,0 +1,117 @@
+"""Import of an account: its objects, their bindings, the access of its roles, and what could not be imported."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from freehold.base.text import format_names
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, SecurableScope
+from freehold_cli.importers.account.bindings import BindingImporter
+from freehold_cli.importers.account.details import Details
+from freehold_cli.importers.account.objects import ObjectImporter, kinds_by_listing
+from freehold_cli.importers.account.scope import ImportScope
+from freehold_cli.importers.grants import read_access
+from freehold_cli.importers.inventory import ListedObject, ListedType
+from freehold_cli.importers.reader import TAG
+from freehold_cli.importers.result import ImportResult
+from freehold_cli.importers.selection import Selection
+
+
+class NothingSelected(LookupError):
+    """A database, schema or role in the selection matches no object. The message names the option."""
+
+
+async def read_account(scope: ImportScope) -> ImportResult:
+    """Return resources for everything that is selected. Only queries are sent.
+
+    Raises:
+        NothingSelected: A name in the selection is misspelled, or its object is not visible.
+        SnowflakeError: The login failed, or Snowflake is unavailable.
+    """
+    await check_selection(scope)
+    reader, details = scope.reader, Details(scope)
+    objects = ObjectImporter(scope, details)
+    results = [
+        await objects.read(),
+        await BindingImporter(scope, details, objects.reserved).read(),
+        await read_access(
+            reader,
+            scope.selection,
+            scope.inventory,
+            scope.progress,
+            scope.claimed.claims,
+            scope.excluded_principals,
+            provisioners=scope.provisioners,
+        ),
+    ]
+    not_visible = await describe_gaps(scope)
+    types = tuple(each for each, _ in await objects_without_kind(scope))
+    result = ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
+    return replace(result, not_visible=tuple(by_cause(result.not_visible)))
+
+
+async def describe_gaps(scope: ImportScope) -> tuple[str, ...]:
+    """Return a phrase for everything that the listings so far may lack."""
+    reader, gaps = scope.reader, [*scope.claimed.not_visible, *_failed_listings(scope)]
+    if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
+        gaps.append(
+            f"objects on which role {reader.session.role} has no privilege; to list them, use a role with RESOLVE ALL "
+            "or MANAGE GRANTS"
+        )
+    return tuple(gaps)
+
+
+def by_cause(phrases: Iterable[str]) -> Iterator[str]:
+    """Combine the phrases `<subject>: <cause>` that have the same cause, such as a missing warehouse."""
+    subjects = defaultdict[str, set[str]](set)
+    for subject, _, cause in (each.partition(": ") for each in phrases):
+        subjects[cause].add(subject)
+    for cause, each in subjects.items():
+        yield from (f"{format_names(sorted(each))}: {cause}",) if cause else sorted(each)
+
+
+async def check_selection(scope: ImportScope) -> None:
+    """Raise NothingSelected if a name in the selection matches no object."""
+    selection = scope.selection
+    patterns = (
+        *(("--database", each, "DATABASE", Selection(databases=(each,))) for each in selection.databases),
+        *(("--schema", each, "SCHEMA", Selection(schemas=(each,))) for each in selection.schemas),
+        *(("--role", each, "ROLE", Selection(roles=(each,))) for each in selection.roles),
+        *(("--owner", each, "ROLE", Selection(roles=(each,))) for each in selection.owners),
+    )
+    listings = {kinds[0].object_type: listed for listed, kinds in kinds_by_listing().items()}
+    for option, pattern, type_, alone in patterns:
+        if not any(alone.has_object(type_, each.parts) for each in await scope.inventory.objects(listings[type_])):
+            text = pattern if isinstance(pattern, str) else ".".join(pattern)
+            raise NothingSelected(
+                f"{option}: no {type_.lower()} that role {scope.reader.session.role} can see matches {text}; check the "
+                "name, and double-quote it if it has lowercase letters"
+            )
+
+
+def _failed_listings(scope: ImportScope) -> Iterator[str]:
+    managed = {each.keywords for each in kinds_by_listing()}
+    return (f"{types.lower()}: {why}" for types, why in scope.inventory.failures.items() if types in managed)
+
+
+async def objects_without_kind(scope: ImportScope) -> tuple[tuple[str, ListedObject], ...]:
+    """Return each selected object that no kind manages, with its type. A type that cannot be listed is omitted."""
+    if scope.selection.kinds and len(scope.selection.kinds) < len(KINDS):
+        return ()
+    managed = {each.securable for each in KINDS.values()}
+    types = [
+        (each.keyword, ListedType(each.plural, Scope.SCHEMA if each.scope is SecurableScope.SCHEMA else Scope.ACCOUNT))
+        for each in SECURABLES.values()
+        if each.keyword not in managed and (each.plural in SCHEMA_LISTINGS or each.scope is SecurableScope.ACCOUNT)
+    ]
+    listings = await scope.progress.map("Listing objects", lambda each: scope.listed(each[1], each[0]), types)
+    return tuple(
+        (keyword, each)
+        for (keyword, _), listed in zip(types, listings, strict=True)
+        for each in listed
+        if scope.selection.has_owner(each.owner)
+    )

@@ -1,0 +1,110 @@
+"""The listed objects that an import considers: selected by name, in a regular database, and not of the system."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from freehold.base.identifiers import qualified_as_needed, with_arguments
+from freehold.base.identity import Binding, Identity, Name
+from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import Scope
+from freehold_cli.importers.access.held import Principal
+from freehold_cli.importers.account.claimed import Claimed
+from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
+from freehold_cli.importers.reader import AccountReader, Progress
+from freehold_cli.importers.selection import Selection
+
+LOGIN_REASON = "the ProviderConfig logs in with it"
+
+_MAX_DATABASE_LISTINGS = 5
+"""For more selected databases than this, one listing of the whole account is faster."""
+
+
+@dataclass(frozen=True, slots=True)
+class ImportScope:
+    """The inputs of one import.
+
+    Attributes:
+        provider_role: The role of the ProviderConfig that will apply the manifests. None if it is not known.
+        provider_user: Its user. None if it is not known.
+    """
+
+    reader: AccountReader
+    selection: Selection
+    inventory: Inventory
+    progress: Progress
+    claimed: Claimed
+    provider_role: str | None = None
+    provider_user: str | None = None
+
+    @property
+    def excluded_principals(self) -> dict[Principal, str]:
+        """The roles and the user whose access Freehold depends on, each with the reason to leave it alone."""
+        login = (
+            ("ROLE", None if self.provider_role in SYSTEM_ROLES else self.provider_role),
+            ("USER", self.provider_user),
+        )
+        return {
+            **{Principal(type_, (name,)): LOGIN_REASON for type_, name in login if name},
+            **{Principal.role((each,)): "part of the registry" for each in self.claimed.registry_roles},
+        }
+
+    @property
+    def provisioners(self) -> frozenset[str]:
+        """The roles whose users and roles are left to an identity provider. A role that --owner names is not one."""
+        return self.claimed.provisioners.difference(self.selection.owners)
+
+    def is_requested(self, kind: Kind) -> bool:
+        """Return True if resources of the kind are written. dbt and loaders own most tables and views."""
+        return self.selection.has_kind(kind.name, by_default=not (kind.imports.on_request or is_relation(kind)))
+
+    def identity(self, object_class: str, name: Name | Binding) -> Identity:
+        """Return the identity of an object or binding in this account."""
+        return Identity(self.reader.session.key, object_class, name)
+
+    def use_role(self, role: str | None) -> dict[str, str]:
+        """Return the useRole field, which is empty for the role that the ProviderConfig uses anyway."""
+        return {"useRole": role} if role and role != self.provider_role else {}
+
+    async def listed(self, listed: ListedType, object_type: str) -> Sequence[ListedObject]:
+        """Return the objects of a SHOW that are selected by name. `object_type` is SQL keywords."""
+        if listed.scope is Scope.ACCOUNT:
+            may_match = self.selection.is_whole_account or object_type in ("DATABASE", "ROLE")
+            found = await self.inventory.objects(listed) if may_match else ()
+        else:
+            found = await self._in_databases(listed)
+        return [each for each in found if self.selection.has_object(object_type, each.parts)]
+
+    async def _in_databases(self, listed: ListedType) -> Sequence[ListedObject]:
+        databases = await self.inventory.databases()
+        names = {each.parts for each in databases if self.selection.reaches_database(each.parts[0]) and _is_local(each)}
+        if len(names) > _MAX_DATABASE_LISTINGS or (names and self.selection.is_whole_account):
+            return [each for each in await self.inventory.objects(listed) if each.parts[:1] in names]
+        return [each for name in sorted(names) for each in await self.inventory.objects(listed, name)]
+
+
+def is_relation(kind: Kind) -> bool:
+    """Return True for a table or view of any type."""
+    return kind.object_class == "TABLE"
+
+
+def is_system_object(kind: Kind, listed: ListedObject) -> bool:
+    """Return True for an object that Snowflake itself creates."""
+    return kind.imports.is_system(listed.row) or (
+        kind.object_type == "DATABASE" and is_system_database(listed.parts[0])
+    )
+
+
+def describe(object_type: str, name: Name) -> str:
+    """Return an object as messages name it, such as `schema SALES.RAW`."""
+    return f"{object_type.lower()} {with_arguments(qualified_as_needed(name.parts), name.arguments)}"
+
+
+def _is_local(database: ListedObject) -> bool:
+    """Return False if a share, a primary database, an application or a user provides the contents of a database."""
+    row = database.row
+    return row.get("kind", "STANDARD") == "STANDARD" and not (
+        row.get("origin") or is_system_database(database.parts[0])
+    )

@@ -1,0 +1,242 @@
+"""Rendering of imported resources as a folder of manifests. The same resources give the same bytes, in any order."""
+
+from __future__ import annotations
+
+import json
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Any
+
+from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identity import Name
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import Scope, find_secret_references
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import touched_objects
+from freehold.snowflake.tenancy.request import AccessRequest
+from freehold_cli.importers import names, specs
+from freehold_cli.importers.references import Linker, Node
+from freehold_cli.importers.requirements import Requirements, requirements
+from freehold_cli.importers.result import (
+    Group,
+    ImportedResource,
+    ImportResult,
+    Skipped,
+    database_group,
+    role_group,
+    schema_group,
+)
+from freehold_cli.importers.yaml_text import format_comment, format_commented, format_document
+
+KUSTOMIZATION = "kustomization.yaml"
+
+_MAX_SPEC_BYTES = 1_000_000
+"""The API server stores an object of at most 1.5 MiB, including its status and managed fields."""
+_GROUP_BY_TYPE: Mapping[str, Callable[..., Group]] = {
+    "DATABASE": database_group,
+    "SCHEMA": schema_group,
+    "ROLE": role_group,
+    "DATABASE ROLE": role_group,
+}
+
+
+@dataclass(frozen=True)
+class RenderOptions:
+    """Settings that apply to every resource.
+
+    Attributes:
+        namespace: The namespace. None leaves it to kubectl.
+        provider_config: The ProviderConfig, as `NAME` or `NAMESPACE/NAME`. None means the default.
+        observe: The resources only observe their objects, instead of adopting them.
+    """
+
+    namespace: str | None = None
+    provider_config: str | None = None
+    observe: bool = False
+
+    def values_for(self, spec: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the fields that every spec gets. An adoption keeps the spec's other management policies."""
+        namespace, _, name = (self.provider_config or "default").rpartition("/")
+        provider = {"providerRef": {"name": name, "namespace": namespace or None}}
+        if self.observe:
+            return provider | {"managementPolicies": {"observeOnly": True}}
+        policies = {**spec.get("managementPolicies", {}), "adoptionPolicy": "adopt"}
+        return provider | {"deletionPolicy": "Orphan", "managementPolicies": policies}
+
+
+@dataclass(frozen=True)
+class Folder:
+    """The rendered resources.
+
+    Attributes:
+        files: The text of each file by its relative path. Empty if there is no resource.
+        result: The input, in which each resource that was not written is a skipped object instead.
+        secrets: The keys of each Secret that the resources refer to.
+    """
+
+    files: Mapping[str, str]
+    result: ImportResult
+    requirements: Requirements
+    secrets: Mapping[str, tuple[str, ...]]
+
+
+@dataclass(frozen=True)
+class _Entry:
+    """A valid resource that names other objects by plain name."""
+
+    resource: ImportedResource
+    kind: Kind
+    spec: SnowflakeSpec
+    request: AccessRequest
+
+    @property
+    def object_name(self) -> Name | None:
+        return next((each for each in self.request.names if isinstance(each, Name)), None)
+
+    @property
+    def parts(self) -> tuple[str, ...]:
+        return self.object_name.parts if self.object_name else ()
+
+
+def render(result: ImportResult, options: RenderOptions) -> dict[str, str]:
+    """Return the text of each file by its relative path. A resource whose spec is invalid is left out."""
+    return dict(render_folder(result, options).files)
+
+
+def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
+    """Return the files with everything that a summary needs. An invalid or repeated resource becomes a failure."""
+    skipped = list(result.skipped)
+    entries = list(_valid_entries(result.resources, options, skipped))
+    nodes = [Node(each.kind, name, each.parts) for each, name in zip(entries, _resource_names(entries), strict=True)]
+    linker, documents = Linker(nodes), defaultdict[str, list[str]](list)
+    secrets: dict[str, set[str]] = defaultdict(set)
+    for entry, node in zip(entries, nodes, strict=True):
+        documents[names.file_path(_group(entry))].append(_document(entry, node, linker, options))
+        for each in () if options.observe else find_secret_references(entry.spec):
+            secrets[each.name].add(each.key)
+    needs = requirements([each.request for each in entries])
+    paths = sorted(documents, key=lambda path: ("/" in path, path))
+    files = {path: "---\n".join(documents[path]) for path in paths}
+    return Folder(
+        files | {KUSTOMIZATION: _kustomization(paths, needs, options)} if files else {},
+        replace(result, resources=tuple(each.resource for each in entries), skipped=tuple(skipped)),
+        needs,
+        {name: tuple(sorted(keys)) for name, keys in sorted(secrets.items())},
+    )
+
+
+def _valid_entries(
+    resources: Sequence[ImportedResource], options: RenderOptions, skipped: list[Skipped]
+) -> Iterator[_Entry]:
+    """Yield the resources in the order of the output, and append the others to `skipped`."""
+    seen: dict[object, ImportedResource] = {}
+    for resource in sorted(resources, key=_sort_key):
+        try:
+            entry = _entry(resource, options)
+        except ValueError as error:
+            skipped.append(Skipped(_source(resource), f"not a valid {resource.kind}: {error}", is_failure=True))
+            continue
+        key = (entry.kind.object_class, entry.object_name) if entry.object_name else (resource.kind, _text(resource))
+        first = seen.setdefault(key, resource)
+        if first is resource:
+            yield entry
+        elif (first.kind, first.spec) == (resource.kind, resource.spec):
+            skipped.append(Skipped(_source(resource), "repeats another resource"))
+        else:
+            skipped.append(Skipped(_source(resource), f"{_source(first)} has the same object", is_failure=True))
+
+
+def _sort_key(resource: ImportedResource) -> tuple[object, ...]:
+    kind = KINDS[resource.kind]
+    return kind.has_bindings, kind.scope.value, kind.name, resource.name, _text(resource), resource.source
+
+
+def _text(resource: ImportedResource) -> str:
+    return json.dumps(resource.spec, sort_keys=True, default=str)
+
+
+def _source(resource: ImportedResource) -> str:
+    return resource.source or f"{resource.kind} {qualified_as_needed(resource.name)}"
+
+
+def _entry(resource: ImportedResource, options: RenderOptions) -> _Entry:
+    """Raise ValueError if the resource is invalid."""
+    kind = KINDS[resource.kind]
+    if len(_text(resource)) > _MAX_SPEC_BYTES:
+        raise ValueError(f"its spec is larger than {_MAX_SPEC_BYTES:,} bytes")
+    secret = f"{_object_name(resource.name)}.{names.readable_name([kind.object_class])}"
+    spec = specs.parse_spec(
+        kind, specs.with_secret_references(kind.spec, resource.spec, secret) | options.values_for(resource.spec)
+    )
+    request = AccessRequest(kind, "", specs.managed_names(kind, spec), spec.use_role, touched_objects(spec, {}), spec)
+    return _Entry(resource, kind, spec, request)
+
+
+def _object_name(parts: Sequence[str]) -> str:
+    return names.readable_name(parts) if names.is_reversible(parts) else names.hashed_name(parts)
+
+
+def _resource_names(entries: Sequence[_Entry]) -> Iterator[str]:
+    """Yield names that are unique within a kind. The name for an object does not depend on the other resources."""
+
+    def preferred(entry: _Entry) -> tuple[tuple[str, str], bool]:
+        """Return the kind and the name, and whether only this Snowflake name has that name."""
+        if entry.resource.name == entry.resource.group[1:]:  # named after its role, as a RoleAccess is
+            return (entry.kind.name, _object_name(entry.resource.name)), True
+        if (name := entry.object_name) is None:
+            return (entry.kind.name, names.readable_name(entry.resource.name)), names.is_reversible(entry.resource.name)
+        return (entry.kind.name, _object_name((*name.parts, *(name.arguments or ())))), True
+
+    choices = list(map(preferred, entries))
+    counts, exact = Counter(key for key, _ in choices), Counter(key for key, is_exact in choices if is_exact)
+    for entry, (key, is_exact) in zip(entries, choices, strict=True):
+        is_unique = counts[key] == 1 or (is_exact and exact[key] == 1)
+        yield key[1] if is_unique else names.hashed_name(entry.resource.name, _text(entry.resource))
+
+
+def _group(entry: _Entry) -> Group:
+    if entry.resource.group:
+        return entry.resource.group
+    if entry.parts and entry.kind.object_class in _GROUP_BY_TYPE:
+        return _GROUP_BY_TYPE[entry.kind.object_class](*entry.parts)
+    if entry.kind.scope is Scope.SCHEMA:
+        return schema_group(*entry.parts[:2])
+    for each in entry.request.objects if entry.kind.has_bindings else ():
+        if each.verb == "grantTo" and each.type in ("ROLE", "DATABASE ROLE"):
+            return role_group(*each.name)
+        if each.verb == "attachTo" and len(each.name) >= Scope.SCHEMA.value:
+            return schema_group(*each.name[:2])
+    return (entry.kind.resource.path.plural,)
+
+
+def _document(entry: _Entry, node: Node, linker: Linker, options: RenderOptions) -> str:
+    kind, resource = entry.kind, entry.resource
+    values = specs.written_values(entry.spec, keep_defaults=True)
+    # A rule of the kind can require a default to be written, or forbid a reference.
+    with suppress(ValueError):
+        short = linker.link(node, entry.spec, specs.written_values(entry.spec, keep_defaults=resource.keeps_defaults))
+        specs.parse_spec(kind, short)
+        values = short
+    remark = (
+        "It is not read while the resource only observes" if options.observe else "Create it with the current value"
+    )
+    notes = (*resource.notes, *(f"Needs {each}. {remark}." for each in find_secret_references(entry.spec)))
+    manifest = {
+        "apiVersion": kind.resource.path.api_version,
+        "kind": kind.name,
+        "metadata": {"name": node.name} | ({"namespace": options.namespace} if options.namespace else {}),
+        "spec": specs.ordered(kind.spec, values),
+    }
+    return "".join(map(format_comment, notes)) + format_document(manifest, expanded=["spec"])
+
+
+def _kustomization(paths: Sequence[str], needs: Requirements, options: RenderOptions) -> str:
+    namespace = {"namespace": options.namespace} if options.namespace else {}
+    document = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", **namespace}
+    text = format_document(document | {"resources": paths}, expanded=["resources"])
+    for sentence, lists in needs.sections():
+        text += f"\n{format_comment(sentence)}{format_commented(lists)}"
+    return text

@@ -1,0 +1,59 @@
+"""`freehold import`: write manifests that adopt existing objects."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_cli import console
+from freehold_cli.importers.result import ImportResult
+from freehold_cli.importers.selection import InvalidSelection, Selection
+from freehold_cli.importing.output import Installation, Output
+from freehold_cli.login.run import run_with_login
+from freehold_cli.options import LoginOptions, ManifestOptions, OutputFormat, SelectionOptions
+
+if TYPE_CHECKING:
+    from freehold_cli.login.session import Login
+
+
+def import_from_account(selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions) -> None:
+    """Read the selected part of the account and write its manifests."""
+    selection = _parse_selection(selected)
+    output = Output(options)
+
+    async def read(login: Login) -> tuple[ImportResult, Installation]:
+        from freehold_cli.importing import account  # noqa: PLC0415  # It needs the optional Snowflake driver.
+
+        return await account.import_account(login, selection)
+
+    found = run_with_login(read, login_options, provider_config=options.provider_config, namespace=options.namespace)
+    output.finish(*found)
+
+
+def list_unmanaged(
+    selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions, output: OutputFormat
+) -> None:
+    """Print the selected objects, attachments and grants that no claim selects."""
+    selection = _parse_selection(selected)
+
+    async def report(login: Login) -> None:
+        from freehold_cli.importing.unmanaged import report_unmanaged  # noqa: PLC0415  # It needs the driver.
+
+        await report_unmanaged(login, selection, output)
+
+    run_with_login(report, login_options, provider_config=options.provider_config, namespace=options.namespace)
+
+
+def _parse_selection(selected: SelectionOptions) -> Selection:
+    """Return the selection, or exit with 2 if a value is invalid."""
+    try:
+        return Selection.parse(
+            databases=selected.database or (),
+            schemas=selected.schema or (),
+            roles=selected.role or (),
+            kinds=selected.kind or (),
+            owners=selected.owner or (),
+            known_kinds=KINDS,
+        )
+    except InvalidSelection as error:
+        raise console.fail(str(error), console.EXIT_USAGE) from error

@@ -1,0 +1,182 @@
+"""The output of every importer: the folder, the summary and the exit code.
+
+A command builds an `Output` before it reads its input, so that a bad option fails early, and ends with `finish`:
+
+    output = Output(options)
+    output.finish(read_input())
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from itertools import accumulate
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import typer
+
+from freehold.base.text import format_names, pluralize
+from freehold.kube.objects import Key
+from freehold.snowflake.tenancy.allowlists import Permissions
+from freehold_cli import console
+from freehold_cli.importers.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
+from freehold_cli.importers.result import ImportResult
+from freehold_cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
+from freehold_cli.manifest_files import ManifestError, build_kustomization, read_path
+from freehold_cli.options import ManifestOptions
+
+if TYPE_CHECKING:  # It needs the optional Snowflake driver.
+    from freehold_cli.importers.account.owners import MissingRoles
+
+_EXAMPLES_WIDTH = 60
+_LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
+_PROVIDER_CONFIG = re.compile(rf"(?:{_LABEL}/)?(?=.{{1,253}}$){_LABEL}(?:\.{_LABEL})*")
+
+
+@dataclass(frozen=True)
+class Installation:
+    """The known state of the installation that will apply the manifests.
+
+    Attributes:
+        applied: The resources that hold claims. An import lacks them, so their manifests are never replaced.
+        permissions: Those that the ProviderConfig gives to the manifests. None if it is not known.
+        missing_roles: The values of useRole that its user cannot use. None if there are none, or it is not known.
+    """
+
+    applied: Collection[Key] = ()
+    permissions: Permissions | None = None
+    missing_roles: MissingRoles | None = None
+
+
+@dataclass(frozen=True)
+class Output:
+    """The destination of an import. Creating it exits with 2 if an option is invalid or the folder is in use."""
+
+    options: ManifestOptions
+
+    def __post_init__(self) -> None:
+        check_names(self.options.namespace, self.options.provider_config)
+        with _reporting_errors(self.options.out):
+            check_folder(self.options.out, force=self.options.force)
+
+    def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
+        """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
+        installation, options = installation or Installation(), self.options
+        folder = render_folder(result, RenderOptions(options.namespace, options.provider_config, options.observe))
+        if folder.files:
+            with _reporting_errors(options.out):
+                self._keep_manifests(installation.applied, folder.files)
+                edited = write_folder(options.out, folder.files, force=options.force)
+            for path in edited:
+                console.warning(
+                    f"{options.out / path} was edited, so it is kept, but {KUSTOMIZATION} no longer lists it"
+                )
+        _print_summary(folder, options.out, installation)
+        exit_on_failures(folder.result)
+
+    def _keep_manifests(self, applied: Collection[Key], paths: Collection[str]) -> None:
+        """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
+        out, names, lost = self.options.out, {(each.kind, each.name) for each in applied}, set[str]()
+        for file in displaced_files(out, paths) if names else ():
+            with suppress(ManifestError, LookupError, TypeError):  # not a manifest
+                documents = build_kustomization(out) if file == out / KUSTOMIZATION else read_path(file)
+                found = ((each["kind"], each["metadata"]["name"]) for _, each in documents)
+                lost.update(" ".join(each) for each in found if each in names)
+        if lost:
+            raise FolderError(
+                f"--force would remove the manifests of applied resources from {out}, because claimed objects are "
+                f"not imported again: {format_names(sorted(lost))}; choose another --out for the new objects"
+            )
+
+
+def check_names(namespace: str | None, provider_config: str | None) -> None:
+    """Exit with 2 if the value of --namespace or --provider-config is not a Kubernetes name."""
+    advice = "use lowercase letters, digits and hyphens"
+    if namespace is not None and not re.fullmatch(_LABEL, namespace):
+        raise console.fail(f"--namespace: {namespace!r} is not a valid namespace; {advice}", console.EXIT_USAGE)
+    if provider_config is not None and not _PROVIDER_CONFIG.fullmatch(provider_config):
+        message = f"--provider-config: {provider_config!r} is not NAME or NAMESPACE/NAME; {advice}"
+        raise console.fail(message, console.EXIT_USAGE)
+
+
+def exit_on_failures(result: ImportResult) -> None:
+    """List everything that could not be converted, and exit with 1 if there is any."""
+    for each in sorted(set(result.failures), key=lambda each: (each.source, each.reason)):
+        console.error(f"{each.source}: {each.reason}")
+    if result.failures:
+        raise console.fail(f"{pluralize(len(set(result.failures)), 'item')} could not be converted")
+
+
+@contextmanager
+def _reporting_errors(out: Path) -> Iterator[None]:
+    try:
+        yield
+    except FolderError as error:
+        raise console.fail(str(error), console.EXIT_USAGE) from error
+    except OSError as error:
+        raise console.fail(f"cannot write to {out}: {error.strerror}", console.EXIT_USAGE) from error
+
+
+def _print_summary(folder: Folder, out: Path, installation: Installation) -> None:
+    result = folder.result
+    if folder.files:
+        counts = f"{pluralize(len(result.resources), 'resource')} in {pluralize(len(folder.files), 'file')}"
+        _print_counts(f"Wrote {counts} to {out}:", "KIND", [each.kind for each in result.resources])
+    else:
+        _print_heading("Found nothing to import, and wrote no files.")
+    sources: dict[str, list[str]] = defaultdict(list)
+    for each in result.skipped:
+        sources["could not be converted" if each.is_failure else each.reason].append(each.source)
+    if sources:
+        _print_heading(f"\nSkipped {len(result.skipped):,}:")
+        rows = [(why, f"{len(each):,}", _examples(sorted(set(each)))) for why, each in sorted(sources.items())]
+        console.print_table(("REASON", "COUNT", "EXAMPLES"), rows)
+    if result.types_without_kind:
+        _print_counts("\nTypes without a kind:", "TYPE", result.types_without_kind)
+    if result.not_visible:
+        _print_heading(f"\nNot visible to the role ({len(set(result.not_visible)):,}):")
+        for phrase in sorted(set(result.not_visible)):
+            typer.echo(console.escape_unprintable(phrase))
+    if folder.secrets:
+        _print_heading("\nCreate these Secrets with the current values:")
+        console.print_table(("SECRET", "KEYS"), [(name, ", ".join(keys)) for name, keys in folder.secrets.items()])
+    sections = folder.requirements.sections(installation.permissions)
+    for sentence, lists in sections:
+        _print_heading(f"\n{sentence}")
+        console.print_fields([(rule, format_names(entries)) for rule, entries in lists.items()])
+    if sections:
+        typer.echo(f"The complete lists are at the end of {KUSTOMIZATION}.")
+    if installation.missing_roles:
+        _print_missing_roles(installation.missing_roles)
+    if folder.files:
+        typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
+
+
+def _print_missing_roles(missing: MissingRoles) -> None:
+    problem = "cannot use" if missing.is_certain else "has grants that are not visible, and may be unable to use"
+    _print_heading(
+        f"\nUser {missing.user.name} {problem} these roles in useRole. Grant them, or select others with --owner:"
+    )
+    for role in missing.roles:
+        typer.echo(console.escape_unprintable(f"GRANT {role} TO {missing.user};"))
+
+
+def _examples(sources: Sequence[str]) -> str:
+    """Join the first source and those after it that fit in the column."""
+    count = max(1, sum(width <= _EXAMPLES_WIDTH for width in accumulate(len(each) + 2 for each in sources)))
+    return ", ".join(sources[:count]) + (", ..." if sources[count:] else "")
+
+
+def _print_counts(heading: str, column: str, values: Sequence[str]) -> None:
+    _print_heading(heading)
+    console.print_table((column, "COUNT"), [(each, f"{count:,}") for each, count in sorted(Counter(values).items())])
+
+
+def _print_heading(text: str) -> None:
+    blank, title = text[: text.startswith("\n")], text.removeprefix("\n")
+    console.out.print(blank + console.escape_unprintable(title), style="bold", markup=False, emoji=False)

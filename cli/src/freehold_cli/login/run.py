@@ -1,0 +1,48 @@
+"""Runs a command with a login, and reports its errors."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING, TypeVar
+
+from freehold_cli import console
+from freehold_cli.options import LoginOptions
+
+if TYPE_CHECKING:
+    from freehold_cli.login.session import Login
+
+T = TypeVar("T")
+
+EXIT_INTERRUPTED = 130
+
+
+def run_with_login(
+    operation: Callable[[Login], Awaitable[T]],
+    options: LoginOptions,
+    *,
+    provider_config: str | None = None,
+    namespace: str | None = None,
+    warehouse: str | None = None,
+) -> T:
+    """Run `operation` with a login. If the login, the account or the cluster fails, print the error and exit.
+
+    `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for `warehouse` and the order of the logins.
+    """
+    try:
+        from freehold_cli.login import session  # noqa: PLC0415  # The driver is an optional dependency of the CLI.
+    except ImportError as error:
+        raise console.fail(
+            "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'`", console.EXIT_USAGE
+        ) from error
+
+    async def run() -> T:
+        async with session.open_login(options, provider_config, namespace, warehouse) as login:
+            return await operation(login)
+
+    try:
+        return asyncio.run(run())
+    except session.LOGIN_ERRORS as error:
+        raise console.fail(str(error), console.EXIT_USAGE) from error
+    except KeyboardInterrupt as error:
+        raise console.fail("interrupted", EXIT_INTERRUPTED) from error

@@ -1,0 +1,54 @@
+"""Entry point of the `freehold` CLI."""
+
+from __future__ import annotations
+
+import os
+from typing import Annotated
+
+import typer
+from typer.main import get_command
+
+from freehold.base.imports import hidden_modules, rare_collections
+from freehold_cli.commands import claims, importing, top_level
+
+# The rich help format shows a type, <bool>, after every flag.
+app = typer.Typer(no_args_is_help=True, rich_markup_mode=None)
+app.add_typer(top_level.app)
+app.add_typer(claims.app)
+app.add_typer(importing.app)
+
+
+def _print_version(requested: bool) -> None:
+    if requested:
+        from importlib.metadata import version  # noqa: PLC0415  # Help and shell completion do not need it.
+
+        typer.echo(f"freehold {version('freehold')}")
+        raise typer.Exit
+
+
+@app.callback()
+def _global_options(
+    _version: Annotated[
+        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Show the version and exit.")
+    ] = False,
+) -> None:
+    """Freehold manages Snowflake and PostgreSQL objects as Kubernetes resources."""
+
+
+def main() -> None:
+    """Run the CLI."""
+    unused = []
+    if "_FREEHOLD_COMPLETE" in os.environ:
+        # For zsh and fish, typer would import 170 modules to remove markup that these help texts do not have.
+        unused.append("rich")
+    with rare_collections(), hidden_modules(*unused):
+        app()
+
+
+def kubectl_plugin() -> None:
+    """Run the CLI as `kubectl freehold`."""
+    command = get_command(app)
+    # Shells complete the arguments of kubectl, not those of its plugins.
+    command.params = [each for each in command.params if not str(each.name).endswith("_completion")]
+    with rare_collections():
+        command(prog_name="kubectl freehold")

@@ -1,0 +1,165 @@
+"""Steps that the Snowflake and PostgreSQL plans share. They must work without the Snowflake driver."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from pydantic import ValidationError
+
+from freehold.api.resource import ResourceType
+from freehold.catalog.crd_rules import find_violations
+from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
+from freehold.claims.store import ClaimStore
+from freehold.kube.errors import Forbidden
+from freehold.kube.getter import ResourceGetter
+from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold_cli.explanation import CheckResult, explain_change
+from freehold_cli.manifests import apply_manifest, error_messages, manifest_key
+from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
+
+RESOURCES_BY_KIND = {each.kind: each for each in RESOURCES}
+
+BUILT_IN_TYPES = (NAMESPACES, SECRETS)
+"""Types whose manifests get no entry in a plan, but affect other entries."""
+
+UNPREDICTABLE = "the effect of this kind cannot be planned; review its spec"
+
+_NEW_UID = "new"
+
+
+def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> ResourceGetter:
+    """Wrap `get` so that the manifests take precedence over stored resources."""
+
+    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
+        return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
+
+    return get_overlaid
+
+
+def overlay_built_ins(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, Any]]) -> ResourceGetter:
+    """Wrap `get` so that it returns Namespaces and Secrets as they would be after applying their manifests.
+
+    A Secret has no UID if the stored one cannot be read.
+    """
+
+    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
+        manifest = manifests.get(Key(path.kind, namespace, name))
+        if manifest is None or is_encrypted(manifest):
+            return await get(path, namespace, name)
+        try:
+            stored = await get(path, namespace, name) or Object({"metadata": {"uid": _NEW_UID}})
+        except Forbidden:
+            if path is not SECRETS:
+                raise
+            stored = Object({})
+        applied = apply_manifest(manifest, stored)
+        if path is SECRETS:
+            return Object({**applied.raw, "data": _secret_data(manifest)})
+        labels = {**stored.labels, **applied.labels, "kubernetes.io/metadata.name": name}
+        return Object({**applied.raw, "metadata": {**applied.metadata, "labels": labels}})
+
+    return get_overlaid
+
+
+def is_encrypted(manifest: Mapping[str, Any]) -> bool:
+    """Return True for a file that SOPS has encrypted. Its values are known only to the cluster."""
+    return "sops" in manifest
+
+
+def _secret_data(manifest: Mapping[str, Any]) -> dict[str, str]:
+    plain = {key: base64.b64encode(value.encode()).decode() for key, value in manifest.get("stringData", {}).items()}
+    return {**manifest.get("data", {}), **plain}
+
+
+def check_secret(manifest: Mapping[str, Any]) -> PlanEntry | None:
+    """Return the denial of a Secret that the API server would reject, or None."""
+    try:
+        for each in () if is_encrypted(manifest) else _secret_data(manifest).values():
+            base64.b64decode(each.replace("\n", ""), validate=True)
+    except (AttributeError, TypeError, ValueError):
+        reason = "data must be a map of base64 strings, and stringData a map of strings"
+        return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason=reason)
+    return None
+
+
+def check_crd(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
+    """Return the denial of a manifest that violates the CRD of its kind, or None."""
+    errors = find_violations(manifest, stored.raw if stored else None)
+    try:
+        RESOURCES_BY_KIND[manifest["kind"]].spec.model_validate(manifest.get("spec", {}))
+    except ValidationError as error:
+        # The model has the more helpful messages, and covers most of the schema.
+        errors = list(error_messages(error))
+    return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason="; ".join(errors)) if errors else None
+
+
+def plan_unread_kind(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry:
+    """Return the entry of a resource whose effect cannot be predicted. It is a change if the spec changes."""
+    key, model = manifest_key(manifest), RESOURCES_BY_KIND[manifest["kind"]].spec
+    with suppress(ValidationError):
+        if stored and model.model_validate(stored.spec) == model.model_validate(manifest["spec"]):
+            return PlanEntry(key, "", PlanAction.NONE)
+    return PlanEntry(
+        key,
+        "",
+        PlanAction.ALTER if stored else PlanAction.CREATE,
+        reason=UNPREDICTABLE,
+        manifest={"spec": manifest["spec"]},
+        runs_script=key.kind == SQL_STATEMENT.name,
+    )
+
+
+def plan_spec_change(resource: Object, stored: Object | None) -> PlanEntry:
+    """Return the entry of a valid resource that has no object, such as a ProviderConfig. It shows what changes."""
+    if stored is None:
+        return PlanEntry(resource.key, "", PlanAction.CREATE, manifest={"spec": resource.spec})
+    model = RESOURCES_BY_KIND[resource.kind].spec
+    before, after = stored.spec, resource.spec
+    # The stored spec has the defaults of its CRD.
+    with suppress(ValidationError):
+        before, after = (model.model_validate(each).model_dump(by_alias=True) for each in (before, after))
+    differences = tuple(
+        ObjectFieldDiff(f"spec.{name}", stored.spec.get(name), resource.spec.get(name))
+        for name in sorted({*before, *after})
+        if before.get(name) != after.get(name)
+    )
+    return PlanEntry(resource.key, "", PlanAction.ALTER if differences else PlanAction.NONE, differences)
+
+
+def with_access_change(entry: PlanEntry, resource: Object, stored: Object | None) -> PlanEntry:
+    """Add a change of spec.access to an entry. It needs no statement, but decides who else may use the object."""
+    before, after = stored.spec.get("access") if stored else None, resource.spec.get("access")
+    if before == after or entry.action is PlanAction.DENY:
+        return entry
+    return replace(
+        entry,
+        action=PlanAction.ALTER if entry.action is PlanAction.NONE and stored else entry.action,
+        differences=(*entry.differences, ObjectFieldDiff("spec.access", before, after)),
+    )
+
+
+async def check_admission(
+    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str], configs: Sequence[Object] = ()
+) -> PlanEntry | None:
+    """Return the only entry of a resource that is denied or not reconciled, or None. Add warnings to `notes`."""
+    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored, configs)
+    notes += [
+        each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls
+    ]
+    denials = [each.message for each in rows if each.verdict is CheckResult.DENIED]
+    if not (reasons := denials or [each.message for each in rows if each.stalls]):
+        return None
+    action = PlanAction.DENY if denials else PlanAction.NONE
+    return PlanEntry(resource.key, "", action, reason="; ".join(reasons), notes=tuple(notes))
+
+
+def check_manifest(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
+    """Return the denial of a manifest that the API server would reject, or None."""
+    if manifest["kind"] in RESOURCES_BY_KIND:
+        return check_crd(manifest, stored)
+    return check_secret(manifest) if manifest["kind"] == SECRETS.kind else None

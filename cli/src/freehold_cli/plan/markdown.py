@@ -1,0 +1,188 @@
+"""A plan as a pull request comment: the counts, then destructive changes and denials, then the rest by kind.
+
+Text from manifests, the cluster and the account appears only inside code blocks, where GitHub renders no link, image,
+HTML or mention. A comment that would be too long loses details first, then the entries that matter least.
+"""
+
+from __future__ import annotations
+
+import textwrap
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import chain
+
+from freehold.base.text import pluralize
+from freehold_cli.console import escape_unprintable
+from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement, format_summary
+
+MAX_COMMENT_SIZE = 65_000
+"""Size limit in UTF-8 bytes. GitHub allows 65,536 characters, which leaves room for a marker and a link."""
+
+_FENCE = "````"
+_WIDTH = 110
+_SHORT_LINE, _LONG_ENTRY = 300, 4_000
+"""Characters that remain of a line and of an entry if the comment would be too long."""
+_RESERVED_DENIALS = 10
+"""Number of denials that not even destructive changes displace."""
+_LISTED_RESOURCES = 10
+"""Number of resources that are named for one reason, if the comment would be too long."""
+_NOTICE_SIZE = 120
+"""Size that is reserved for each line which counts omissions."""
+_CATEGORIES = ("Rename", "Alter", "Adopt and alter", "Create", "Adopt", "Notes on unchanged")
+"""The collapsed changes, most important first."""
+
+
+@dataclass(slots=True)
+class _Item:
+    """The text for `count` entries in three lengths. `shown` is the one in the comment, and empty for none."""
+
+    brief: str
+    medium: str
+    full: str
+    count: int = 1
+    shown: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class _Section:
+    """A code block with a title that contains no user input."""
+
+    title: str
+    items: Sequence[_Item]
+    collapsed: bool = False
+
+    def render(self) -> str:
+        title = f"{self.title} ({sum(each.count for each in self.items):,})"
+        shown = "".join(each.shown for each in self.items)
+        parts = [f"{_FENCE}sql\n{shown}{_FENCE}"] if shown else []
+        if omitted := sum(each.count for each in self.items if not each.shown):
+            parts.append(f"**{omitted:,} of these did not fit in this comment.**")
+        if self.collapsed:
+            return "\n\n".join([f"<details><summary>{title}</summary>", *parts, "</details>"])
+        return "\n\n".join([f"#### {title}", *parts])
+
+
+def format_markdown(entries: Sequence[PlanEntry], warnings: Sequence[str] = ()) -> str:
+    """Return a comment of at most `MAX_COMMENT_SIZE` bytes. `warnings` concern the whole plan, and are trusted."""
+    # A drop of a whole object usually matters more than that of a grant.
+    destructive = sorted((each for each in entries if each.is_destructive), key=_only_revokes)
+    first = _Section("Destructive changes", [*map(_entry_item, destructive)])
+    denied = _Section("Denied", _denial_items(each for each in entries if each.action is PlanAction.DENY))
+    others = [each for each in entries if each.is_notable and not each.is_destructive]
+    categories = [_collapsed_sections(name, others) for name in _CATEGORIES]
+    sections = [each for each in (first, denied, *chain(*categories)) if each.items]
+    head = [f"### Freehold plan: {format_summary(entries)}", *(f"> **Warning:** {each}" for each in warnings)]
+    if destructive:
+        head.append(f"> [!CAUTION]\n> This plan has {pluralize(len(destructive), 'destructive change')}.")
+    head += filter(None, [_count_table(entries)])
+
+    def render(*tail: str) -> str:
+        return "\n\n".join([*head, *(each.render() for each in sections), *tail])
+
+    items = [item for each in sections for item in each.items]
+    for each in items:
+        each.shown = each.full
+    if _size(whole := render()) < MAX_COMMENT_SIZE:
+        return whole
+    for each in items:
+        each.shown = ""
+    notice = "**This comment is shortened.** Run `freehold plan` without `--output markdown` for the complete plan."
+    room = MAX_COMMENT_SIZE - _size(render(notice)) - len(sections) * len(f"{_FENCE}sql\n{_FENCE}\n\n") - _NOTICE_SIZE
+    urgent = [*denied.items[:_RESERVED_DENIALS], *first.items, *denied.items]
+    for group in (urgent, *([item for each in category for item in each.items] for category in categories)):
+        room = _fill(((each, each.brief) for each in group if not each.shown), room)
+        room = _fill(((each, each.medium) for each in group if each.shown), room)
+    _fill(((each, each.full) for each in items if each.shown), room)
+    return render(notice)
+
+
+def _fill(candidates: Iterable[tuple[_Item, str]], room: int) -> int:
+    """Show each text that fits into `room` bytes, and return the remaining room."""
+    for item, text in candidates:
+        if (growth := _size(text) - _size(item.shown)) <= room:
+            item.shown, room = text, room - growth
+    return room
+
+
+def _size(text: str) -> int:
+    return len(text.encode())
+
+
+def _only_revokes(entry: PlanEntry) -> bool:
+    return bool(entry.statements) and all(each.startswith("REVOKE") for each in entry.statements)
+
+
+def _count_table(entries: Sequence[PlanEntry]) -> str:
+    """Return the number of entries for each kind and action, or an empty string if nothing changes."""
+    counts = Counter[tuple[str, PlanAction]](
+        (each.resource.kind, each.action) for each in entries if each.action is not PlanAction.NONE
+    )
+    actions = [each for each in PlanAction if any(action is each for _, action in counts)]
+    rows = [
+        ["Kind", *(each.value.capitalize() for each in actions)],
+        ["---", *["--:"] * len(actions)],
+        *([kind, *(str(counts[kind, each] or "") for each in actions)] for kind in sorted({k for k, _ in counts})),
+    ]
+    return "\n".join(f"| {' | '.join(row)} |" for row in rows) if counts else ""
+
+
+def _collapsed_sections(category: str, entries: Iterable[PlanEntry]) -> list[_Section]:
+    """Return one section for each kind that has entries of the category."""
+    kinds: dict[str, list[_Item]] = {}
+    for each in (each for each in entries if _category(each) == category):
+        kinds.setdefault(each.resource.kind, []).append(_entry_item(each))
+    # Small sections come first, so that thousands of grants do not displace one warehouse.
+    ordered = sorted(kinds, key=lambda kind: (len(kinds[kind]), kind))
+    return [_Section(f"{category} {kind}", kinds[kind], collapsed=True) for kind in ordered]
+
+
+def _category(entry: PlanEntry) -> str:
+    if entry.action is PlanAction.NONE:
+        return "Notes on unchanged"
+    return "Adopt and alter" if entry.action is PlanAction.ADOPT and entry.statements else entry.action.capitalize()
+
+
+def _entry_item(entry: PlanEntry) -> _Item:
+    title = f"-- {entry.title}"
+    lines = [title, *_comments(entry.details), *_comments(f"note: {each}" for each in entry.notes)]
+    lines += (format_statement(each, indent="    ") for each in entry.statements)
+    lines += (f"    {escape_unprintable(each)}" for each in entry.manifest_lines)
+    full = "\n".join(lines)
+    return _Item(f"{_shorten(title, _SHORT_LINE)}\n", f"{_shorten(full, _LONG_ENTRY)}\n", f"{full}\n")
+
+
+def _denial_items(entries: Iterable[PlanEntry]) -> list[_Item]:
+    """Return one item for each reason, with the resources that it applies to."""
+    groups: dict[tuple[str, ...], list[PlanEntry]] = {}
+    for each in entries:
+        groups.setdefault((*each.details, *(f"note: {note}" for note in each.notes)), []).append(each)
+    items = []
+    for reasons, group in groups.items():
+        titles, explanation = [f"-- {each.title}" for each in group], "\n".join(_comments(reasons))
+
+        def text(listed: int, length: int, titles: Sequence[str] = titles, explanation: str = explanation) -> str:
+            more = [f"-- and {len(titles) - listed:,} more"] if len(titles) > listed else []
+            shown = (_shorten(each, _SHORT_LINE) for each in titles[:listed])
+            return "\n".join([*shown, *more, _shorten(explanation, length), ""])
+
+        full = "\n".join([*titles, explanation, ""])
+        items.append(_Item(text(1, _SHORT_LINE), text(_LISTED_RESOURCES, _LONG_ENTRY), full, len(group)))
+    return items
+
+
+def _comments(texts: Iterable[str]) -> Iterator[str]:
+    """Yield the lines of SQL comments. A code block does not wrap long lines."""
+    for each in texts:
+        yield from textwrap.wrap(
+            escape_unprintable(each),
+            _WIDTH,
+            initial_indent="--   ",
+            subsequent_indent="--     ",
+            break_long_words=False,
+            break_on_hyphens=False,
+        )
+
+
+def _shorten(text: str, length: int) -> str:
+    return text if len(text) <= length else f"{text[:length]} [{len(text) - length:,} more characters]"

@@ -1,0 +1,193 @@
+"""Plan entries, one per object, and their output as text or JSON."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Any
+
+import orjson
+import yaml
+from rich.text import Text
+
+from freehold.base.sql import MASK
+from freehold.kube.objects import Key
+from freehold.snowflake.model.steps import FieldDiff
+from freehold_cli import console
+from freehold_cli.console import escape_unprintable
+
+
+class PlanAction(StrEnum):
+    """The action planned for an object."""
+
+    CREATE = "create"
+    ALTER = "alter"
+    RENAME = "rename"
+    ADOPT = "adopt"
+    RECREATE = "recreate"
+    DROP = "drop"
+    NONE = "none"
+    DENY = "deny"
+
+    @property
+    def is_change(self) -> bool:
+        """True if the action sends a statement, takes over an object or changes who may use it."""
+        return self not in (PlanAction.NONE, PlanAction.DENY)
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectFieldDiff:
+    """A differing field of a Kubernetes object. `name` is its path, and None means unset."""
+
+    name: str
+    actual: Any
+    desired: Any
+
+    @property
+    def reset(self) -> bool:
+        return self.desired is None
+
+    def __str__(self) -> str:
+        actual = "not set" if self.actual is None else _format_value(self.actual)
+        return f"{self.name} is {actual}, should be {'removed' if self.reset else _format_value(self.desired)}"
+
+
+def _format_value(value: Any) -> str:
+    return orjson.dumps(value).decode()
+
+
+_QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*+'?|"[^"]*+"?|\$\$(?:\$(?!\$)|[^$]|(?!))*+\${0,2}""", re.DOTALL)
+
+
+def _removes(statement: str) -> bool:
+    """Return True if a statement drops or revokes anything, or unsets a policy or tag."""
+    words = set(re.findall(r"\w+", _QUOTED.sub(" ", statement)))
+    protects = "TAG" in words or any(each.endswith("POLICY") for each in words)
+    return not words.isdisjoint(("DROP", "REVOKE", "REMOVE")) or ("UNSET" in words and protects)
+
+
+@dataclass(frozen=True, slots=True)
+class PlanEntry:
+    """The plan for one object.
+
+    Attributes:
+        object: Type and name of the object. Empty if unknown.
+        differences: Fields to alter or reset, or differences that are reported but not corrected.
+        statements: Statements to send, as `Sql.for_review` gives them.
+        reason: Reason that the resource is denied or the object is left unchanged.
+        manifest: The Kubernetes object to create, if any.
+        runs_script: The resource may run any SQL.
+    """
+
+    resource: Key
+    object: str
+    action: PlanAction
+    differences: tuple[FieldDiff | ObjectFieldDiff, ...] = ()
+    statements: tuple[str, ...] = ()
+    reason: str = ""
+    notes: tuple[str, ...] = ()
+    manifest: Mapping[str, Any] | None = None
+    runs_script: bool = False
+
+    @property
+    def is_destructive(self) -> bool:
+        """True if the change may remove an object, data, a privilege or a policy, or needs a confirmation."""
+        if self.runs_script or self.action in (PlanAction.DROP, PlanAction.RECREATE):
+            return True
+        if not self.statements or (self.action is PlanAction.CREATE and self.statements[0].startswith("CREATE")):
+            return False
+        if any(isinstance(each, FieldDiff) and (each.cost or (each.path and each.reset)) for each in self.differences):
+            return True
+        return any(map(_removes, self.statements))
+
+    @property
+    def is_notable(self) -> bool:
+        """False for an unchanged object about which there is nothing to say."""
+        return self.action is not PlanAction.NONE or bool(self.details or self.notes)
+
+    @property
+    def title(self) -> str:
+        """The action, the resource and the object, on one line."""
+        return escape_unprintable(f"{self.action.value} {self.resource}{f': {self.object}' if self.object else ''}")
+
+    @property
+    def details(self) -> list[str]:
+        """The differences and the reason."""
+        return [*map(_format_difference, self.differences), *([self.reason] if self.reason else [])]
+
+    @property
+    def manifest_lines(self) -> list[str]:
+        """The Kubernetes object to create, as YAML."""
+        return [] if self.manifest is None else yaml.safe_dump(self.manifest, sort_keys=False, width=120).splitlines()
+
+    def to_json(self) -> dict[str, Any]:
+        """Return the entry in the format of `--output json`."""
+        return {
+            "kind": self.resource.kind,
+            "namespace": self.resource.namespace,
+            "name": self.resource.name,
+            "object": self.object,
+            "action": self.action.value,
+            "destructive": self.is_destructive,
+            "fields": [
+                {"name": each.name, "action": "reset" if each.reset else "set", "message": _format_difference(each)}
+                for each in self.differences
+            ],
+            "statements": list(self.statements),
+            "message": self.reason,
+            "notes": list(self.notes),
+            **({"manifest": self.manifest} if self.manifest is not None else {}),
+        }
+
+
+_ACTION_SYMBOLS = {
+    PlanAction.CREATE: ("+", "green"),
+    PlanAction.ALTER: ("~", "yellow"),
+    PlanAction.RENAME: (">", "yellow"),
+    PlanAction.ADOPT: ("&", "cyan"),
+    PlanAction.RECREATE: ("±", "red"),
+    PlanAction.DROP: ("-", "red"),
+    PlanAction.NONE: ("=", "dim"),
+    PlanAction.DENY: ("!", "red"),
+}
+
+
+def format_summary(entries: Sequence[PlanEntry]) -> str:
+    """Summarize a plan in one line."""
+    counts = Counter(each.action for each in entries)
+    changes = ", ".join(f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change)
+    denied = f"; {counts[PlanAction.DENY]} denied" if counts[PlanAction.DENY] else ""
+    return f"{changes or 'no changes'}{denied}"
+
+
+def print_text(entries: Sequence[PlanEntry]) -> None:
+    """Print a plan for a terminal."""
+    for entry in (each for each in entries if each.is_notable):
+        symbol, style = _ACTION_SYMBOLS[entry.action]
+        lines = [
+            Text(f"{symbol} {entry.title}", "red" if entry.is_destructive else style),
+            *(Text(f"    {escape_unprintable(each)}") for each in entry.details),
+            *(Text(f"    {format_statement(each, indent=' ' * 8)}", "bold") for each in entry.statements),
+            *(Text(f"    {escape_unprintable(each)}", "bold") for each in entry.manifest_lines),
+        ]
+        console.out.print(Text("\n").join(lines))
+        for note in entry.notes:
+            console.warning(f"{entry.resource}: {note}")
+    console.out.print(f"Plan: {format_summary(entries)}.", markup=False)
+
+
+def format_statement(statement: str, *, indent: str) -> str:
+    """Return a statement with its semicolon and without control characters.
+
+    Further lines get the `indent`, so that a body cannot imitate an entry of the plan or end a code block.
+    """
+    lines = ("\t".join(map(escape_unprintable, each.split("\t"))) for each in statement.split("\n"))
+    return f"\n{indent}".join(lines) + ";"
+
+
+def _format_difference(difference: FieldDiff | ObjectFieldDiff) -> str:
+    # The current value of a body stays masked, because it need not come from a manifest.
+    return str(difference).replace(f" is {MASK}, should be {MASK}", " differs")

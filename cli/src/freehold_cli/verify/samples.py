@@ -1,0 +1,252 @@
+"""The samples of the documentation, moved under the prefix of a run, and the kinds that a run skips."""
+
+from __future__ import annotations
+
+import re
+import secrets
+from collections.abc import Callable, Generator, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cache, reduce
+from importlib.resources import files
+from typing import Any, TypeVar
+
+import yaml
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric import rsa
+
+from freehold.api.common import ResourceRef
+from freehold.base.identifiers import join_exact
+from freehold.base.identity import Binding, Name
+from freehold.kube.memory import deep_copy
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.references import Scope, find_references, find_secret_references
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import sql_texts, touched_objects
+from freehold.snowflake.sql import lexer
+from freehold_cli.verify.safety import Limits
+from freehold_cli.verify.standalone import NAMESPACE
+
+T = TypeVar("T")
+
+Spec = dict[str, Any]
+"""A spec as written in a manifest."""
+
+_SKIPPED_BY_REASON = {
+    "needs a cloud account": (
+        *("CatalogIntegration", "ExternalFunction", "ExternalStage", "ExternalTable", "ExternalVolume", "IcebergTable"),
+        *("QueueNotificationIntegration", "StorageIntegrationAWS", "StorageIntegrationAzure", "StorageIntegrationGCS"),
+        "StreamOnExternalTable",
+    ),
+    "needs a second Snowflake account": (
+        *("FailoverGroup", "PrimaryConnection", "SecondaryConnection", "SecondaryDatabase", "SharedDatabase"),
+    ),
+    "needs a Git server": ("GitRepository",),
+    "changes a setting of the account": ("AccountParameter",),
+    "adds a way to log in to the account": (
+        *("ExternalOAuthIntegration", "OAuthIntegrationForCustomClients", "OAuthIntegrationForPartnerApplications"),
+        *("SAML2Integration", "SCIMIntegration"),
+    ),
+    "needs the role ACCOUNTADMIN": ("ResourceMonitor",),
+    "has a noticeable cost": ("ComputePool", "CortexSearchService", "Service"),
+    "is a Legacy Notebook, which cannot be created since 1 September 2026": ("Notebook",),
+    "has no Snowflake object of its own": ("FieldExport", "SQLStatement"),
+}
+SKIPPED: Mapping[str, str] = {name: reason for reason, names in _SKIPPED_BY_REASON.items() for name in names}
+"""The reason for each Snowflake kind that a run leaves out."""
+
+VERIFIED = tuple(sorted(KINDS.keys() - SKIPPED.keys()))
+"""The kinds of a full run."""
+
+RENAMED_SUFFIX = "_RENAMED"
+"""The suffix that the rename step appends to the name of a sample."""
+
+_OVERRIDES: Mapping[str, Spec] = {
+    # Nothing may run on a schedule, even after a run was killed.
+    "Alert": {"suspend": True, "action": "SELECT 1"},
+    "DynamicTable": {"targetLag": "DOWNSTREAM"},
+    "Task": {"suspend": True},
+    "Warehouse": {"warehouseSize": "XSMALL", "autoSuspend": 60, "initiallySuspended": True},
+    # Nobody may log in with the sample's key.
+    "User": {"disabled": True},
+    # Standard Edition allows at most one day.
+    "Database": {"dataRetentionTimeInDays": 1},
+    # With managed access, the new owner in GrantOwnership would have to be granted to the role of the login.
+    "Schema": {"managedAccess": False},
+    # The order of several grants depends on the account's locator, which a recording replaces.
+    "GrantPrivilegesToAccountRole": {"privileges": ["USAGE"]},
+    "RoleAccess": {"warehouses": []},
+    # Trial accounts have no external access.
+    "ProcedurePython": {"externalAccessIntegrationRefs": [], "secrets": []},
+    # These samples read from cloud storage.
+    "MaterializedView": {"statement": "SELECT CUSTOMER, MAX(ID) AS ID FROM SALES.RAW.ORDERS GROUP BY CUSTOMER"},
+    "Pipe": {"autoIngest": False, "copyStatement": "COPY INTO SALES.RAW.ORDERS FROM @SALES.RAW.UPLOADS"},
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Manifest:
+    """A resource of the run."""
+
+    kind: Kind
+    name: str
+    spec: Spec
+
+    @property
+    def key(self) -> Key:
+        return Key(self.kind.name, NAMESPACE, self.name)
+
+    @property
+    def model(self) -> SnowflakeSpec:
+        return self.kind.spec.model_validate(self.spec)
+
+
+def run_resolver(resolver: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], Spec]) -> T:
+    """Return the result of a name resolver. `spec_of` supplies the referenced resources."""
+    try:
+        reference = next(resolver)
+        while True:
+            reference = resolver.send(KINDS[reference.kind].spec.model_validate(spec_of(reference)))
+    except StopIteration as end:
+        result: T = end.value
+        return result
+
+
+class Samples:
+    """The manifests of a run: the samples of the kinds that are not skipped, and the other roles that they name."""
+
+    def __init__(self, limits: Limits) -> None:
+        self._limits = limits
+        self._by_kind = {name: _with_prefix(_load()[name], limits) for name in VERIFIED}
+        self._by_object = {
+            (each.kind.object_type, self._parts(each)): each
+            for each in self._by_kind.values()
+            if not each.kind.has_bindings
+        }
+
+    def __getitem__(self, kind: str) -> Manifest:
+        return self._by_kind[kind]
+
+    def names(self, manifest: Manifest) -> tuple[Name | Binding, ...]:
+        """Return the object or the bindings that a manifest manages."""
+        return run_resolver(manifest.kind.resolve_names(manifest.model, NAMESPACE, KINDS), self._spec_of)
+
+    def check(self, manifest: Manifest) -> None:
+        """Raise Refused if a manifest exceeds the limits of the run."""
+        model = manifest.model
+        referenced = {each.field: self._parts(self[each.kind]) for each in find_references(model, NAMESPACE)}
+        self._limits.check_manifest(manifest.kind, model, self.names(manifest), referenced)
+
+    def with_prerequisites(self, *manifests: Manifest) -> list[Manifest]:
+        """Return the manifests and all that they need, each once and after its own prerequisites."""
+        ordered: dict[Key, Manifest] = {}
+
+        def add(manifest: Manifest) -> None:
+            if manifest.key not in ordered:
+                for each in self._direct_prerequisites(manifest):
+                    add(each)
+                ordered[manifest.key] = manifest
+
+        for each in manifests:
+            add(each)
+        return list(ordered.values())
+
+    def account_objects(self) -> set[Target]:
+        """Return the account-level objects that a run can create, also with their names after the rename step."""
+        return {
+            each.kind.target((each.spec["name"] + suffix,))
+            for each in self.with_prerequisites(*self._by_kind.values())
+            if each.kind.scope is Scope.ACCOUNT and not each.kind.has_bindings
+            for suffix in ("", RENAMED_SUFFIX)
+        }
+
+    def generate_secrets(self) -> dict[str, dict[str, str]]:
+        """Return random values for the Kubernetes Secrets that the samples refer to, by name and key."""
+        values: dict[str, dict[str, str]] = {}
+        for manifest in self._by_kind.values():
+            for each in find_secret_references(manifest.model):
+                value = _private_key() if each.key.endswith(".pem") else secrets.token_hex(16)
+                values.setdefault(each.name, {})[each.key] = value
+        return values
+
+    def _direct_prerequisites(self, manifest: Manifest) -> Iterator[Manifest]:
+        model = manifest.model
+        yield from (self[each.kind] for each in find_references(model, NAMESPACE))
+        for touched in touched_objects(model, {}):
+            if found := self._by_object.get((touched.type, touched.name)):
+                yield found
+            elif touched.type == "ROLE":
+                spec = {**self["AccountRole"].spec, "name": touched.name[0]}
+                yield Manifest(KINDS["AccountRole"], touched.name[0].lower().replace("_", "-"), spec)
+        in_code = {name for _, text in sql_texts(model) for name in re.findall(r"[\w.]+", text)}
+        for (_, parts), each in self._by_object.items():
+            if len(parts) == Scope.SCHEMA.value and ".".join(parts) in in_code:
+                yield each
+
+    def _spec_of(self, reference: ResourceRef) -> Spec:
+        return self[reference.kind].spec
+
+    def _parts(self, manifest: Manifest) -> tuple[str, ...]:
+        return run_resolver(manifest.kind.resolve_name_parts(manifest.model, NAMESPACE, KINDS), self._spec_of)
+
+
+def warehouse_name(limits: Limits) -> str:
+    """Return the exact name of the warehouse that runs the queries of a run."""
+    return limits.name(_load()["Warehouse"].spec["name"])
+
+
+@cache
+def _load() -> Mapping[str, Manifest]:
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    documents = yaml.load_all(files("freehold_cli.verify").joinpath("samples.yaml").read_text(), loader)
+    return {
+        each["kind"]: Manifest(
+            KINDS[each["kind"]], each["metadata"]["name"], each["spec"] | _OVERRIDES.get(each["kind"], {})
+        )
+        for each in documents
+    }
+
+
+def _with_prefix(sample: Manifest, limits: Limits) -> Manifest:
+    """Return a sample in which each name of an account-level object has the prefix, also within a qualified name."""
+    kind, model, spec = sample.kind, sample.model, deep_copy(sample.spec)
+    for each in touched_objects(model, {}):
+        _set_field(spec, each.field, join_exact((limits.name(each.name[0]), *each.name[1:])))
+    database = _load()["Database"].spec["name"]
+    for path, text in sql_texts(model):
+        _set_field(spec, path, _rename_database(text, database, limits.name(database)))
+    if kind.scope is Scope.ACCOUNT and not kind.has_bindings:
+        spec |= {"name": limits.name(spec["name"]), "comment": f"{limits.marker} Temporary"}
+    return Manifest(kind, sample.name, spec | {"deletionPolicy": "Delete"})
+
+
+def _rename_database(text: str, old: str, new: str) -> str:
+    """Replace the first part of qualified names in SQL. Code in other languages has no such names."""
+    with suppress(lexer.InvalidBody):
+        tokens = lexer.tokenize(text)
+        # The location of a stage is one token.
+        starts = [
+            tokens.starts[index] + token.startswith("@")
+            for index, token in enumerate(tokens.texts)
+            if tokens.at(index - 1) != "." and (token + tokens.at(index + 1)).removeprefix("@").startswith(f"{old}.")
+        ]
+        for start in reversed(starts):
+            text = text[:start] + new + text[start + len(old) :]
+    return text
+
+
+def _set_field(spec: Spec, path: str, value: str) -> None:
+    """Set a field by its path, such as `databases[0].name`."""
+    *parents, last = (int(each) if each.isdigit() else each for each in re.findall(r"\w+", path))
+    container: Any = spec
+    reduce(lambda node, key: node[key], parents, container)[last] = value
+
+
+def _private_key() -> str:
+    """Return a new RSA key as the base64 text of a PEM file."""
+    key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
+    pem = key.private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+    return "".join(pem.decode().splitlines()[1:-1])

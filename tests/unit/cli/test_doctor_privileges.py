@@ -1,0 +1,45 @@
+"""`freehold doctor` checks the account privileges that the fields in use need."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_cli.doctor.privileges import evaluate_role
+
+TASK = {"databaseName": "D", "schemaName": "S", "sqlStatement": "SELECT 1", "schedule": "5 MINUTES"}
+HELD = {"RESOLVE ALL", "CREATE DATABASE", "CREATE SHARE", "IMPORT SHARE", "EXECUTE TASK"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "missing"),
+    [
+        ("Task", {**TASK, "suspend": False}, ["EXECUTE MANAGED TASK"]),
+        ("Task", {**TASK, "suspend": False, "warehouseRef": {"name": "w"}}, []),
+        ("Task", TASK, []),
+        ("Database", {"logEventLevel": "INFO"}, ["MODIFY LOG EVENT LEVEL"]),
+        ("Database", {}, []),
+        ("Share", {"shareRestrictions": False}, ["OVERRIDE SHARE RESTRICTIONS"]),
+    ],
+)
+def test_privileges_of_fields_in_use_are_checked(kind: str, spec: dict[str, Any], missing: list[str]) -> None:
+    used = {kind: [KINDS[kind].spec.model_validate({"name": "X", **spec})]}
+    remedies = [each.remedy for each in evaluate_role("p", "R", HELD, [KINDS[kind]], used) if each.remedy]
+    assert remedies == [f'GRANT {each} ON ACCOUNT TO ROLE "R"' for each in missing]
+
+
+@pytest.mark.parametrize("kind", ["AccountParameter", "PrimaryConnection"])
+@pytest.mark.parametrize(("role", "covered"), [("R", 0), ("ACCOUNTADMIN", 1)])
+def test_kind_that_requires_a_system_role_is_reported(kind: str, role: str, covered: int) -> None:
+    *problems, summary = evaluate_role("p", role, HELD, [KINDS[kind]], {kind: []})
+    assert [each.remedy.startswith("set spec.useRole to ACCOUNTADMIN") for each in problems] == [True] * (1 - covered)
+    assert f"for {covered} of 1 kinds" in summary.message
+
+
+@pytest.mark.parametrize(("is_shared", "remedies"), [(False, ['GRANT RESOLVE ALL ON ACCOUNT TO ROLE "R"']), (True, [])])
+def test_resolve_all_is_not_advised_for_the_role_of_a_tenant(is_shared: bool, remedies: list[str]) -> None:
+    findings = list(evaluate_role("p", "R", (), [], {}, is_shared=is_shared))
+    assert [each.remedy for each in findings if each.remedy] == remedies
+    assert "NotVisible" in findings[0].message

@@ -1,0 +1,89 @@
+"""The recordings of `freehold verify`: their contents, their replay and the dates in the reference."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from freehold.base import sql
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.session import SessionInfo
+from freehold_cli.importers.reader import AccountReader
+from freehold_cli.verify.recording import Recorder
+from freehold_cli.verify.run import Report
+from release.generate.verification import last_verified
+from tests.harness.fakes.reconciler import SETTINGS
+from tests.harness.paths import ROOT
+from tests.recordings.replay import Recording
+
+RECORDINGS = sorted((ROOT / "tests/recordings").glob("*.jsonl"))
+EMULATED = ROOT / "tests/recordings/emulator.jsonl"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", RECORDINGS, ids=lambda each: each.stem)
+async def test_reconciler_reaches_the_recorded_results(path: Path) -> None:
+    recording = Recording.read(path)
+    assert recording.summary["complete"]
+    assert await recording.reconciler_differences() == [], "see tests/recordings/README.md"
+
+
+@pytest.mark.parametrize("path", RECORDINGS, ids=lambda each: each.stem)
+async def test_emulator_gives_the_recorded_answers(path: Path) -> None:
+    assert await Recording.read(path).emulator_differences() == [], "see tests/recordings/README.md"
+
+
+@pytest.mark.slow
+async def test_both_replays_notice_a_renamed_column(tmp_path: Path) -> None:
+    (path := tmp_path / "changed.jsonl").write_text(EMULATED.read_text().replace('"interval"', '"step"'))
+    recording = Recording.read(path)
+    assert "cannot observe increment" in "".join(await recording.reconciler_differences())
+    assert "SHOW SEQUENCES" in "".join(await recording.emulator_differences())
+
+
+def test_names_and_secrets_are_replaced_in_statements_rows_and_errors() -> None:
+    session = SessionInfo("AWS_EU_WEST_1", "CN12345", "CANARYORG", "CANARY_PROD", "Canary User", "R", "", "10")
+    host, password = "canaryorg-canary-prod.snowflakecomputing.com", Password("Secret", "canary-password")
+    settings = replace(
+        SETTINGS, account="CANARYORG-CANARY_PROD", host=host, user="o'canary@example.com", credential=password
+    )
+    recorder = Recorder(AccountReader(SnowflakeClient("test"), settings, session), "RUN", ["canary-generated"])
+    cells = (
+        *(f"https://{host}/x", "canaryorg-canary-prod.registry.snowflakecomputing.com/run_sales", "CN12345_SFCRole=2"),
+        *("CANARYORG.CANARY_PROD", "USER$Canary User", "canary-password", "canary-generated"),
+        *("o'canary@example.com", "'O''Canary@example.com'", "?user=o%27canary%40example.com"),
+        *("CANARYORG_CANARY_PROD_1", "IP/Token 198.51.100.7 is not allowed"),
+    )
+    secret = sql.sql('ALTER SECRET "RUN_A" SET SECRET_STRING = {value}', value=sql.literal("canary", secret=True))
+    recorder.add(secret, SnowflakeError(" ".join(cells), number=1003))
+    recorder.add(sql.keywords('DESCRIBE USER "RUN_A"'), tuple({"value": each} for each in cells))
+    names = ("CANARY_OFFICE", "RERUN_CANARY", "SALES.RAW.RUN_CANARY", '"canary.RUN_A@example.org"', "RUN_OFFICE")
+    recorder.add(sql.keywords("SHOW NETWORK POLICIES"), tuple({"name": each} for each in names))
+
+    text = "".join(recorder.lines(Report(errors=["canary"])))
+
+    assert "canary" not in text.lower()
+    assert "CN12345" not in text
+    assert "198.51.100.7" not in text
+    summary, failed, described, listed = map(json.loads, text.splitlines())
+    assert summary["source"] == "snowflake"
+    assert failed["error"]["number"] == 1003
+    assert ["MYORG.MYACCOUNT"] in described["rows"]
+    assert (listed["columns"], listed["rows"]) == (["name"], [["RUN_OFFICE"]])
+
+
+def test_only_a_pass_in_a_real_account_counts_as_verified(tmp_path: Path) -> None:
+    runs = [
+        ("snowflake", "2027-01-05", {"Table": "ok", "View": "failed"}),
+        ("snowflake", "2027-02-01", {"Table": "ok"}),
+        ("emulator", "2027-03-01", {"Table": "ok", "Task": "ok"}),
+    ]
+    for source, date, outcomes in runs:
+        kinds = [{"kind": kind, "outcome": outcome} for kind, outcome in outcomes.items()]
+        (tmp_path / f"{date}.jsonl").write_text(json.dumps({"source": source, "date": date, "kinds": kinds}))
+    assert last_verified(tmp_path) == {"Table": "2027-02-01"}

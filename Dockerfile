@@ -52,7 +52,7 @@ ARG SSL_CERT_FILE
 ARG UV_DEFAULT_INDEX
 COPY controllers/pyproject.toml controllers/
 RUN uv pip install --requirement shared/pyproject.toml --extra snowflake --extra tracing \
-        --requirement controllers/pyproject.toml --excludes ours.txt \
+        --requirement controllers/pyproject.toml --extra postgres --excludes ours.txt \
     && $COMPILE /opt/freehold/lib
 COPY . .
 RUN sh release/install.sh controllers ./shared
@@ -84,8 +84,8 @@ COPY --from=build-webhook /opt/freehold /opt/freehold
 COPY --from=build-webhook /ours /opt/freehold
 ENTRYPOINT ["freehold-webhook"]
 
-# One image for all controllers. The command selects one, as in `freehold-account --help`.
+# One image for all controllers. The command selects one: freehold-account, freehold-schema or freehold-postgres.
 FROM run AS controllers
 COPY --from=build-controllers /opt/freehold /opt/freehold
 COPY --from=build-controllers /ours /opt/freehold
-CMD ["freehold", "--help"]
+CMD ["freehold-account", "--help"]

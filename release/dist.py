@@ -14,7 +14,7 @@ import typer
 from freehold_devstack.cluster.controlplane import prebuilt_binaries
 from release import REPOSITORY, version
 
-PACKAGES = ("shared", "webhook", "controllers")
+PACKAGES = ("shared", "webhook", "controllers", "cli")
 
 NAMESPACE = "freehold-system"
 

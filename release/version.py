@@ -12,12 +12,13 @@ from release import REPOSITORY
 SOURCE = "shared/pyproject.toml"
 
 _IN_CHART = r"(^version: |^appVersion: )\S+"
-_IN_PROJECT = r'(^version = "|"freehold(?:\[\w+\])?==)[^"]+'
+_IN_PROJECT = r'(^version = "|"freehold(?:-\w+)?(?:\[\w+\])?==)[^"]+'
 
 COPIES = {
     "charts/freehold/Chart.yaml": _IN_CHART,
     "charts/freehold-crds/Chart.yaml": _IN_CHART,
     "charts/freehold/charts/definitions/Chart.yaml": _IN_CHART,
+    "cli/pyproject.toml": _IN_PROJECT,
     "controllers/pyproject.toml": _IN_PROJECT,
     "devstack/pyproject.toml": _IN_PROJECT,
     "webhook/pyproject.toml": _IN_PROJECT,

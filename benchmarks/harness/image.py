@@ -15,8 +15,11 @@ from freehold_devstack.base import cache, progress
 from tests.harness.paths import ROOT
 from tests.harness.processes.controllers import BIN
 
-_EXTRAS = {"controllers": "snowflake,tracing", "webhook": "tracing"}
-"""Extras of the shared library in each target of the Dockerfile."""
+_REQUIREMENTS = {
+    "controllers": ("./shared[tracing]", "./controllers[postgres]"),
+    "webhook": ("./shared[tracing]", "./webhook"),
+}
+"""The distributions and their extras in each target of the Dockerfile."""
 
 
 def image_programs(image: Literal["controllers", "webhook"]) -> Path:
@@ -28,7 +31,8 @@ def image_programs(image: Literal["controllers", "webhook"]) -> Path:
         CalledProcessError: The installation failed.
     """
     lock, members = ROOT / "requirements.lock", (ROOT / "shared", ROOT / image)
-    key = cache.key(sys.version, str(ROOT), _EXTRAS[image], lock, *(each / "pyproject.toml" for each in members))
+    editables = [f"--editable={each}" for each in _REQUIREMENTS[image]]
+    key = cache.key(sys.version, str(ROOT), *editables, lock, *(each / "pyproject.toml" for each in members))
     folder = cache.folder() / "environments" / f"{image}-{key}"
     python, complete = folder / "bin/python", folder / "complete"
     with cache.locked(folder.name):
@@ -37,7 +41,7 @@ def image_programs(image: Literal["controllers", "webhook"]) -> Path:
                 _run(BIN / "uv", "venv", "--quiet", "--clear", f"--python={sys.executable}", folder)
                 _run(
                     *(BIN / "uv", "pip", "install", "--quiet", "--compile-bytecode", f"--python={python}"),
-                    *(f"--constraint={lock}", f"--editable={members[0]}[{_EXTRAS[image]}]", f"--editable={members[1]}"),
+                    *(f"--constraint={lock}", *editables),
                 )
             complete.touch()
     _run(python, "-m", "compileall", "-q", *(each / "src" for each in members))

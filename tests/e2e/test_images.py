@@ -70,6 +70,16 @@ def test_only_emulator_image_contains_emulator_and_it_has_no_other_project_code(
         assert not devstack
 
 
+def test_image_does_not_contain_cli(built: BuiltImage) -> None:
+    assert not [each for each in built.application.getnames() if re.search(r"/freehold_cli\b|/bin/freehold$", each)]
+
+
+def test_default_command_is_in_image(built: BuiltImage) -> None:
+    configuration = built.configuration["config"]
+    program, *_ = configuration.get("Entrypoint") or configuration["Cmd"]
+    assert f"opt/freehold/bin/{program}" in built.application.getnames()
+
+
 def test_files_and_bytecode_have_no_timestamps(built: BuiltImage) -> None:
     for layer in (built.dependencies, built.application):
         assert {each.mtime for each in layer} == {0}

@@ -19,7 +19,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def test_wheels_and_charts_share_version_and_have_checksums(folder: Path) -> None:
     checked = subprocess.check_output(("shasum", "--check", "SHA256SUMS"), cwd=folder, text=True)
     number = version.current()
-    wheels = (f"freehold{each}-{number}-py3-none-any.whl" for each in ("", "_controllers", "_webhook"))
+    wheels = (f"freehold{each}-{number}-py3-none-any.whl" for each in ("", "_cli", "_controllers", "_webhook"))
     charts = (f"freehold-{number}.tgz", f"freehold-crds-{number}.tgz")
     assert set(checked.splitlines()) == {f"{each}: OK" for each in (*wheels, *charts, "freehold.yaml")}
 

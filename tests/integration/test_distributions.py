@@ -7,6 +7,9 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
+from release import version
 from tests.harness.paths import ROOT
 
 UV = Path(sys.executable).with_name("uv")
@@ -31,9 +34,14 @@ def _packages(environment: Path) -> set[str]:
     return {each["name"] for each in json.loads(listed.stdout)}
 
 
-def _verify_error(environment: Path) -> str:
-    command = [str(environment / "bin/freehold"), "verify", "--prefix", "x"]
-    return subprocess.run(command, check=False, capture_output=True, text=True).stderr
+def _run(*command: str | Path) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(command, check=False, capture_output=True, text=True)
+
+
+@pytest.fixture(scope="module")
+def cli(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A virtual environment with the CLI and no extra."""
+    return _install(tmp_path_factory.mktemp("cli"), "./shared", "./controllers", "./cli")
 
 
 def test_webhook_installs_no_database_driver_or_operator_framework(tmp_path: Path) -> None:
@@ -42,23 +50,29 @@ def test_webhook_installs_no_database_driver_or_operator_framework(tmp_path: Pat
     subprocess.run([environment / "bin/freehold-webhook", "--help"], check=True, capture_output=True)
 
 
-def test_controllers_start_from_their_distribution(tmp_path: Path) -> None:
-    environment = _install(tmp_path, "./shared[snowflake]", "./controllers")
-    assert "snowflake-connector-python" in _packages(environment)
+def test_controllers_start_from_their_distribution_which_has_no_cli(tmp_path: Path) -> None:
+    environment = _install(tmp_path, "./shared", "./controllers[postgres]")
     for program in ("freehold-account", "freehold-schema", "freehold-postgres"):
         subprocess.run([environment / "bin" / program, "--help"], check=True, capture_output=True)
-    assert next(environment.glob("lib/*/site-packages/freehold_controllers/verify/samples.yaml"), None)
-    assert "invalid prefix" in _verify_error(environment)
+    assert "freehold-cli" not in _packages(environment)
+    assert not (environment / "bin/freehold").exists()
 
 
-def test_cli_works_without_snowflake_driver(tmp_path: Path) -> None:
-    environment = _install(tmp_path, "./shared")
-    assert "snowflake-connector-python" not in _packages(environment)
-    sample = ROOT / "docs/samples/database.yaml"
-    result = subprocess.run(
-        [environment / "bin/freehold", "plan", "--offline", "-f", sample], check=True, capture_output=True, text=True
-    )
+def test_cli_installs_snowflake_driver_and_no_postgres_library(cli: Path) -> None:
+    assert _packages(cli) & {"snowflake-connector-python", "kopf", "psycopg"} == {"snowflake-connector-python"}
+
+
+def test_cli_runs_from_its_distribution(cli: Path) -> None:
+    result = _run(cli / "bin/freehold", "plan", "--offline", "-f", ROOT / "docs/samples/database.yaml")
+    assert result.returncode == 0
     assert 'CREATE DATABASE "SALES"' in result.stdout
-    assert "freehold[cel]" in result.stderr
-    subprocess.run([environment / "bin/kubectl-freehold", "--version"], check=True, capture_output=True)
-    assert "pip install freehold-controllers==" in _verify_error(environment)
+    assert "freehold-cli[cel]" in result.stderr
+    assert _run(cli / "bin/kubectl-freehold", "--version").stdout == f"freehold {version.current()}\n"
+    assert next(cli.glob("lib/*/site-packages/freehold_cli/verify/samples.yaml"), None)
+    assert "invalid prefix" in _run(cli / "bin/freehold", "verify", "--prefix", "x").stderr
+
+
+def test_postgres_controller_names_missing_extra(cli: Path) -> None:
+    result = _run(cli / "bin/freehold-postgres", "--help")
+    assert result.returncode == 1
+    assert result.stderr == "freehold-postgres needs kopf and psycopg; install freehold-controllers[postgres]\n"

@@ -17,7 +17,7 @@ import pytest
 from tests.harness.hostile.backtracking import Mode, possessive_group_error, superlinear_growth
 from tests.harness.paths import ROOT
 
-SOURCES = [ROOT / each / "src" for each in ("shared", "webhook", "controllers")]
+SOURCES = [ROOT / each / "src" for each in ("shared", "webhook", "controllers", "cli")]
 MODES: Mapping[str, Mode] = {
     "match": "match",
     "fullmatch": "fullmatch",

@@ -22,7 +22,7 @@ def _print_version(requested: bool) -> None:
     if requested:
         from importlib.metadata import version  # noqa: PLC0415  # Help and shell completion do not need it.
 
-        typer.echo(f"freehold {version('freehold')}")
+        typer.echo(f"freehold {version('freehold-cli')}")
         raise typer.Exit
 
 

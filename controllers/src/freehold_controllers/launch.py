@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from importlib.util import find_spec
+
 from freehold.base.imports import rare_collections
 
 
@@ -20,7 +22,9 @@ def schema() -> None:
 
 
 def postgres() -> None:
-    """Run `freehold-postgres`."""
+    """Run `freehold-postgres`, or exit with 1 if the extra `postgres` is not installed."""
+    if missing := [each for each in ("kopf", "psycopg") if find_spec(each) is None]:
+        raise SystemExit(f"freehold-postgres needs {' and '.join(missing)}; install freehold-controllers[postgres]")
     with rare_collections():
         from freehold_controllers.postgres.main import main  # noqa: PLC0415
     main()

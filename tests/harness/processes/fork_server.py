@@ -24,7 +24,7 @@ if TYPE_CHECKING:  # the fork server imports this module, and its forks must not
 
 _PR_SET_PDEATHSIG = 1
 
-_DISTRIBUTIONS = ("freehold", "freehold-controllers", "freehold-webhook")
+_DISTRIBUTIONS = ("freehold-cli", "freehold-controllers", "freehold-webhook")
 
 _CONTEXT = multiprocessing.get_context("forkserver")
 _CONTEXT.set_forkserver_preload(

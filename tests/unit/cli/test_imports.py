@@ -14,7 +14,8 @@ from tests.harness.processes.imports import Invocation, Outcome, run_in_one_proc
 KINDS = ("freehold.snowflake.kinds", "freehold.catalog", "freehold.postgres")
 KUBERNETES_CLIENT = ("freehold.kube.client", "aiohttp", "kubernetes_asyncio.config")
 DRIVER = ("snowflake.connector",)
-CONTROLLERS = ("freehold_controllers", "kopf", "psycopg")
+CONTROLLERS = ("freehold_controllers",)
+NEVER_USED = ("kopf", "psycopg", "numpy")
 
 MAX_HELP_MODULES = 350
 """The help of a command needs about 290 modules, including pydantic for typer. The kinds need more than 500."""
@@ -100,17 +101,20 @@ def test_commands_import_only_the_clients_that_they_use(tmp_path: Path) -> None:
             "claims explain database d",
             "claims release D",
             "claims transfer D --to-namespace b",
-            "doctor",
             f"plan -f {postgres}",
         )
     ]
-    with_login = [(freehold(f"plan -f {database}"), "$KUBECONFIG")]
+    with_login = [(freehold(each), "$KUBECONFIG") for each in (f"plan -f {database}", "doctor")]
     outcomes = run([*offline, *in_cluster, *with_login])
 
     clients = (*KUBERNETES_CLIENT, *DRIVER, *CONTROLLERS)
     assert outcomes[len(offline) - 1].imported(*clients) == []
-    assert outcomes[-2].imported(*clients) == [*KUBERNETES_CLIENT]
-    assert outcomes[-1].imported(*KINDS, *clients, "numpy") == [*KINDS, *KUBERNETES_CLIENT, *DRIVER]
+    assert outcomes[-len(with_login) - 1].imported(*clients) == [*KUBERNETES_CLIENT]
+    assert outcomes[-1].imported(*KINDS, *KUBERNETES_CLIENT, *DRIVER, *NEVER_USED) == [
+        *KINDS,
+        *KUBERNETES_CLIENT,
+        *DRIVER,
+    ]
 
 
 def test_liveness_option_has_every_value() -> None:

@@ -66,7 +66,7 @@ def test_every_annotation_is_documented() -> None:
     """Annotations of the Snowflake kinds are on the conditions page, and those of PostgreSQL are in its guide."""
     sources = [
         path.read_text()
-        for folder in ("shared", "controllers", "webhook")
+        for folder in ("shared", "controllers", "webhook", "cli")
         for path in ROOT.glob(f"{folder}/src/**/*.py")
         if "postgres" not in path.parts
     ]

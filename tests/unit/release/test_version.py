@@ -1,6 +1,7 @@
 """Tests that the version is copied from a single source."""
 
 import shutil
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -19,3 +20,8 @@ def test_a_new_version_fails_the_check_until_it_is_copied_everywhere(tmp_path: P
     version.stamp(tmp_path, check=True)
     for name in version.COPIES:
         assert (tmp_path / name).read_text() == (REPOSITORY / name).read_text().replace(version.current(), "98.7.6")
+
+
+def test_every_workspace_member_gets_the_version() -> None:
+    members = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["uv"]["workspace"]["members"]
+    assert {f"{each}/pyproject.toml" for each in members} <= {version.SOURCE, *version.COPIES}

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 import typer
 
 from freehold.base.identifiers import InvalidName, split
 from freehold_cli import console
+from freehold_cli.access import answer
 from freehold_cli.login.run import run_with_login
+from freehold_cli.login.session import Login
 from freehold_cli.options import AccessFormat, AccessOptions, LoginOptions, Subject
-
-if TYPE_CHECKING:
-    from freehold_cli.access.answer import Answer
-    from freehold_cli.login.session import Login
-
 
 _FORMS = {
     Subject.ROLE: ((1, 2), "ROLE or DATABASE.ROLE"),
@@ -27,9 +22,7 @@ def show_access(subject: Subject, name: str, login: LoginOptions, options: Acces
     """Print the answer. Exit with 1 if it is incomplete."""
     parts = _parse_name(subject, name)
 
-    async def ask(session: Login) -> Answer:
-        from freehold_cli.access import answer  # noqa: PLC0415  # It needs the driver, an optional dependency.
-
+    async def ask(session: Login) -> answer.Answer:
         if subject is Subject.TABLE:
             return await answer.for_table(session, parts, expand=options.expand)
         return await answer.for_principal(session, parts, is_user=subject is Subject.USER, expand=options.expand)

@@ -18,7 +18,7 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden
 from freehold_cli import console
 from freehold_cli.cluster import run_in_cluster
-from freehold_cli.doctor import admission, cnpg, resources, sharding, tenants
+from freehold_cli.doctor import admission, cnpg, privileges, registry, resources, sharding, tenants
 from freehold_cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold_cli.doctor.installation import Installation, check_crds, check_deployments, check_rbac, find_installations
 from freehold_cli.options import OutputFormat
@@ -51,8 +51,8 @@ def check_installation(
         "cnpg": cnpg.check_cnpg,
         "providers": resources.check_providers,
         "tenants": tenants.check_tenants,
-        "privileges": partial(_check_in_snowflake, provider=provider, name="privileges"),
-        "registry": partial(_check_in_snowflake, provider=provider, name="registry"),
+        "privileges": partial(privileges.check_privileges, provider=provider),
+        "registry": partial(registry.check_registries, provider=provider),
         "resources": resources.check_resources,
         "claims": resources.check_claims,
     }
@@ -95,20 +95,6 @@ async def _run_check(name: str, check: Check, installation: Installation) -> Seq
                 "use the CLI version that matches the installation",
             )
         ]
-
-
-async def _check_in_snowflake(installation: Installation, provider: str | None, name: str) -> Findings:
-    try:
-        # The Snowflake driver is an optional dependency of the CLI.
-        from freehold_cli.doctor.privileges import check_privileges  # noqa: PLC0415
-        from freehold_cli.doctor.registry import check_registries  # noqa: PLC0415
-    except ImportError:
-        yield Finding(
-            FindingStatus.UNKNOWN, "the Snowflake driver is not installed", "pip install 'freehold[snowflake]'"
-        )
-        return
-    async for each in {"privileges": check_privileges, "registry": check_registries}[name](installation, provider):
-        yield each
 
 
 def _report_to_json(installation: Installation, report: DoctorReport) -> Mapping[str, Any]:

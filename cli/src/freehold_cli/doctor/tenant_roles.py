@@ -1,4 +1,4 @@
-"""Doctor check for the roles that a shared ProviderConfig makes available. It needs the Snowflake driver."""
+"""Doctor check for the roles that a shared ProviderConfig makes available."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.query_tag import QueryTag
 
-if TYPE_CHECKING:  # The Snowflake driver is an optional dependency of the CLI.
+if TYPE_CHECKING:  # The offline importers use this module, and must not load the Snowflake driver.
     from freehold.snowflake.client.client import SnowflakeClient
     from freehold.snowflake.client.session import SessionInfo
     from freehold.snowflake.client.settings import ConnectionSettings

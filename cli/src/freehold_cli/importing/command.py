@@ -2,18 +2,16 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli import console
 from freehold_cli.importers.result import ImportResult
 from freehold_cli.importers.selection import InvalidSelection, Selection
+from freehold_cli.importing import account
 from freehold_cli.importing.output import Installation, Output
+from freehold_cli.importing.unmanaged import report_unmanaged
 from freehold_cli.login.run import run_with_login
+from freehold_cli.login.session import Login
 from freehold_cli.options import LoginOptions, ManifestOptions, OutputFormat, SelectionOptions
-
-if TYPE_CHECKING:
-    from freehold_cli.login.session import Login
 
 
 def import_from_account(selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions) -> None:
@@ -22,8 +20,6 @@ def import_from_account(selected: SelectionOptions, login_options: LoginOptions,
     output = Output(options)
 
     async def read(login: Login) -> tuple[ImportResult, Installation]:
-        from freehold_cli.importing import account  # noqa: PLC0415  # It needs the optional Snowflake driver.
-
         return await account.import_account(login, selection)
 
     found = run_with_login(read, login_options, provider_config=options.provider_config, namespace=options.namespace)
@@ -37,8 +33,6 @@ def list_unmanaged(
     selection = _parse_selection(selected)
 
     async def report(login: Login) -> None:
-        from freehold_cli.importing.unmanaged import report_unmanaged  # noqa: PLC0415  # It needs the driver.
-
         await report_unmanaged(login, selection, output)
 
     run_with_login(report, login_options, provider_config=options.provider_config, namespace=options.namespace)

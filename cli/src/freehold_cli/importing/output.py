@@ -30,7 +30,7 @@ from freehold_cli.importing.folder import FolderError, check_folder, displaced_f
 from freehold_cli.manifest_files import ManifestError, build_kustomization, read_path
 from freehold_cli.options import ManifestOptions
 
-if TYPE_CHECKING:  # It needs the optional Snowflake driver.
+if TYPE_CHECKING:  # It loads the Snowflake driver, which the offline importers do not need.
     from freehold_cli.importers.account.owners import MissingRoles
 
 _EXAMPLES_WIDTH = 60

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from freehold_cli import console
+from freehold_cli.login import session
 from freehold_cli.options import LoginOptions
-
-if TYPE_CHECKING:
-    from freehold_cli.login.session import Login
 
 T = TypeVar("T")
 
@@ -18,7 +16,7 @@ EXIT_INTERRUPTED = 130
 
 
 def run_with_login(
-    operation: Callable[[Login], Awaitable[T]],
+    operation: Callable[[session.Login], Awaitable[T]],
     options: LoginOptions,
     *,
     provider_config: str | None = None,
@@ -29,12 +27,6 @@ def run_with_login(
 
     `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for `warehouse` and the order of the logins.
     """
-    try:
-        from freehold_cli.login import session  # noqa: PLC0415  # The driver is an optional dependency of the CLI.
-    except ImportError as error:
-        raise console.fail(
-            "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'`", console.EXIT_USAGE
-        ) from error
 
     async def run() -> T:
         async with session.open_login(options, provider_config, namespace, warehouse) as login:

@@ -142,7 +142,7 @@ EXIT_CHANGES = 2
 
 
 _READ_TYPES = (PROVIDER_CONFIG.path, *(each.resource.path for each in CUSTOM_KINDS.values()), *BUILT_IN_TYPES)
-_NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold[cel]'`"
+_NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold-cli[cel]'`"
 _PARTIAL_PRUNE = (
     "if all manifests of a namespace were removed, its deletions are not in this plan; "
     "use `--prune` with `--selector` or `--namespace`"

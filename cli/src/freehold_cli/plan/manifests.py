@@ -1,4 +1,4 @@
-"""Steps that the Snowflake and PostgreSQL plans share. They must work without the Snowflake driver."""
+"""Steps that the Snowflake and PostgreSQL plans share. An offline plan uses them, so they load no client."""
 
 from __future__ import annotations
 

@@ -36,16 +36,17 @@ from freehold_cli.claim_search import (
 )
 from freehold_cli.cluster import ListCache, run_in_cluster
 from freehold_cli.console import EXIT_FAILURE, EXIT_USAGE
-from freehold_cli.explanation import ExplainRequest, Explanation, explain_resource
+from freehold_cli.explanation import ExplainRequest, Explanation, explain_manifest, explain_resource
 from freehold_cli.kinds import is_named, parse_kind
-from freehold_cli.manifest_files import ManifestError
-from freehold_cli.manifests import load_manifests, manifest_namespace, set_namespaces
+from freehold_cli.locations import Manifest
+from freehold_cli.manifests import read_manifests
 from freehold_cli.options import (
     ClaimListOptions,
     OriginFilter,
     OutputFormat,
     TransferOptions,
 )
+from freehold_cli.yaml_documents import ManifestError
 
 _CLAIM_NAME_PATTERN = re.compile(rf"[a-z2-7]{{{HASH_LENGTH}}}")
 _NAMESPACE_PATTERN = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
@@ -103,8 +104,9 @@ def explain_resources(
 ) -> None:
     """Print the results of the admission checks. Exit with 1 if a resource is denied."""
     default_namespace = namespace or context_namespace(context)
+    manifests, requests = list[Manifest](), list[ExplainRequest]()
     if file is not None and kind is None:
-        requests = _requests_from_file(file, default_namespace, enforce=bool(namespace))
+        manifests = _read_declared_kinds(file, default_namespace, enforce=bool(namespace))
     elif file is None and kind is not None and name is not None:
         requests = [_request_from_arguments(kind, name, default_namespace)]
     else:
@@ -114,7 +116,8 @@ def explain_resources(
         store, configs = claim_store(kube), list[Object]()
         with suppress(Forbidden):
             configs += await kube.list_all(PROVIDER_CONFIG.path)
-        return [await explain_resource(store, each, configs) for each in requests]
+        explained = [await explain_manifest(store, each, configs) for each in manifests]
+        return explained + [await explain_resource(store, each, configs) for each in requests]
 
     explanations = run_in_cluster(fetch, context)
     if output is OutputFormat.JSON:
@@ -243,24 +246,15 @@ async def _find_one_claim(store: ClaimStore, query: str | ObjectQuery) -> Claim:
     return claims[0]
 
 
-def _requests_from_file(file: Path, namespace: str, *, enforce: bool) -> list[ExplainRequest]:
+def _read_declared_kinds(file: Path, namespace: str, *, enforce: bool) -> list[Manifest]:
     try:
-        manifests = load_manifests([file], *(each.resource for each in CUSTOM_KINDS.values()))
-        set_namespaces(manifests, namespace, enforce=enforce)
+        found = read_manifests([file], namespace=namespace, enforce_namespace=enforce, allow_empty=True)
     except ManifestError as error:
-        raise console.fail(str(error), EXIT_USAGE) from error
+        raise console.fail_all(error.errors, EXIT_USAGE) from error
+    manifests = [each for each in found if each["kind"] in DECLARED_KINDS]
     if not manifests:
         raise console.fail(f"{file}: no manifests of a supported kind ({', '.join(KINDS)})", EXIT_USAGE)
-    return [
-        ExplainRequest(
-            DECLARED_KINDS[each["kind"]],
-            manifest_namespace(each),
-            each["metadata"]["name"],
-            each.get("spec") or {},
-            each["metadata"].get("annotations") or {},
-        )
-        for each in manifests
-    ]
+    return manifests
 
 
 def _request_from_arguments(kind: str, qualified_name: str, default_namespace: str) -> ExplainRequest:

@@ -79,6 +79,13 @@ def fail(message: str, code: int = EXIT_FAILURE) -> typer.Exit:
     return typer.Exit(code)
 
 
+def fail_all(messages: Sequence[str], code: int = EXIT_FAILURE) -> typer.Exit:
+    """Print one error per line and return an Exit for the caller to raise."""
+    for each in messages:
+        error(each)
+    return typer.Exit(code)
+
+
 def escape_unprintable(text: str) -> str:
     """Escape unprintable characters. Object names can contain terminal control sequences."""
     return "".join(each if each.isprintable() else repr(each)[1:-1] for each in text)

@@ -15,7 +15,7 @@ from freehold.admission.subject import Policy, SnowflakeSubject, Subject, needs_
 from freehold.admission.validate import AnySubject, admit, reference_error, spec_error
 from freehold.api.reasons import Reason
 from freehold.catalog.conflicts import OwnerDetail, identity_changed_message
-from freehold.catalog.registry import DeclaredKind
+from freehold.catalog.registry import DECLARED_KINDS, DeclaredKind
 from freehold.claims.acquire import Acquired, AcquireMode, ClaimConflict, HolderUnknown, TransferPending
 from freehold.claims.model import Holder
 from freehold.claims.rules import GRACE_PERIOD, find_stale_claims
@@ -29,7 +29,8 @@ from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
-from freehold_cli.manifests import apply_manifest, error_messages
+from freehold_cli.locations import LocatedError, locate
+from freehold_cli.manifests import apply_manifest, crd_errors, error_messages, manifest_key
 
 ANY_INSTALLATION = Policy(privileged_roles=PRIVILEGED_ROLES, conflict_detail=OwnerDetail.FULL)
 """The installation's flags cannot be read from here.
@@ -113,6 +114,23 @@ async def explain_resource(store: ClaimStore, request: ExplainRequest, configs: 
         message = "resource not found; check the name, or pass its manifest with --filename"
         return Explanation(request, (AdmissionFinding(CheckResult.DENIED, message),))
     return Explanation(request, await explain_change(store, request.kind, resource, stored, configs))
+
+
+async def explain_manifest(store: ClaimStore, manifest: Mapping[str, Any], configs: Sequence[Object]) -> Explanation:
+    """Explain why the API server and admission would accept or deny a manifest. A denial has its file and line."""
+    key, kind = manifest_key(manifest), DECLARED_KINDS[manifest["kind"]]
+    stored = await store.get(kind.resource.path, key.namespace, key.name)
+    findings = tuple(AdmissionFinding(CheckResult.DENIED, each) for each in crd_errors(manifest, stored))
+    if not findings:
+        findings = await explain_change(store, kind, apply_manifest(manifest, stored), stored, configs)
+    located = tuple(_with_location(each, manifest) for each in findings)
+    return Explanation(ExplainRequest(kind, key.namespace, key.name), located)
+
+
+def _with_location(finding: AdmissionFinding, manifest: Mapping[str, Any]) -> AdmissionFinding:
+    if finding.verdict is not CheckResult.DENIED:
+        return finding
+    return replace(finding, message=str(LocatedError(locate(manifest, finding.message), finding.message)))
 
 
 async def explain_change(

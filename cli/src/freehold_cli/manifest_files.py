@@ -6,104 +6,105 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping
-from contextlib import nullcontext
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
+from functools import cache, partial
+from itertools import chain
 from pathlib import Path
-from typing import IO, Any
+from typing import Any
 
-import yaml
-
+from freehold.base.text import suggest
 from freehold.catalog.registry import RESOURCES
 from freehold.kube.objects import NAMESPACES
 from freehold_cli import console
-
-Document = tuple[str, dict[str, Any]]
-"""The name of a source for error messages, and one object from it."""
+from freehold_cli.locations import Manifest, Source
+from freehold_cli.yaml_documents import ManifestError, parse_documents
 
 _KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _KUSTOMIZE_GROUP = "kustomize.config.k8s.io/"
 _PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources"})
+_INPUT_FIELDS = ("resources", "bases", "components", "patches")
 _BUILD_COMMANDS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _SUFFIXES = (".yaml", ".yml", ".json")
 _LOCAL_CONFIG = "config.kubernetes.io/local-config"
-_MAX_REPEATED_VALUES = 1_000_000
-"""Limit on the values that YAML aliases add to a file. A few lines can add billions."""
-
-
-class ManifestError(ValueError):
-    """A file is unreadable or does not contain manifests."""
 
 
 class _NeedsKustomize(Exception):
     """A kustomization uses a feature that only kustomize has. The message names it."""
 
 
-class _Loader(yaml.CSafeLoader):
-    """Reads scalars as kubectl does: dates, times and `=` stay strings, and so do all keys."""
-
-    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Any, Any]:
-        mapping = super().construct_mapping(node, deep)
-        return {key if isinstance(key, str) else str(key).lower(): value for key, value in mapping.items()}
-
-    def construct_text(self, node: yaml.ScalarNode) -> object:
-        return node.value
-
-    def construct_number(self, node: yaml.ScalarNode) -> object:
-        construct = self.construct_yaml_int if node.tag.endswith("int") else self.construct_yaml_float
-        return node.value if ":" in node.value else construct(node)
-
-
-for _tag in ("timestamp", "value"):
-    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_text)
-for _tag in ("int", "float"):
-    _Loader.add_constructor(f"tag:yaml.org,2002:{_tag}", _Loader.construct_number)
-
-
-def read_path(path: Path, *, recursive: bool = False) -> Iterator[Document]:
-    """Yield the objects of a file or directory, or raise ManifestError. `-` is standard input.
+def read_documents(
+    paths: Iterable[Path], kustomizations: Iterable[Path] = (), *, recursive: bool = False
+) -> tuple[list[Manifest], list[str]]:
+    """Return the objects that could be read, and one message per error. The path `-` is standard input.
 
     A directory with a kustomization is built, as in Argo CD and Flux.
     """
+    errors: list[str] = []
+    documents = [each for path in paths for each in _read_path(path, errors, recursive=recursive)]
+    documents += (each for directory in kustomizations for each in _build_kustomization(directory, errors))
+    return documents, errors
+
+
+def _read_path(path: Path, errors: list[str], *, recursive: bool) -> Iterator[Manifest]:
     directory = path.parent if path.name in _KUSTOMIZATION_FILES and path.is_file() else path
     if str(path) != "-" and (file := _find_kustomization(directory)):
         console.warning(f"{file} is built as with --kustomize")
-        yield from build_kustomization(directory)
+        yield from _build_kustomization(directory, errors)
     elif str(path) == "-" or not path.is_dir():
-        yield from _read_file(path)
+        yield from _objects(_load(path, errors), errors)
     else:
-        yield from _read_directory(path, recursive=recursive)
+        yield from _read_directory(path, errors, recursive=recursive)
 
 
-def _read_directory(directory: Path, *, recursive: bool) -> Iterator[Document]:
+def _read_directory(directory: Path, errors: list[str], *, recursive: bool) -> Iterator[Manifest]:
     for each in sorted(directory.iterdir()):
         if not each.is_dir():
             if each.suffix in _SUFFIXES:
-                yield from _read_file(each)
+                yield from _objects(_load(each, errors), errors)
         elif each.is_symlink() or (each.name.startswith(".") and not recursive):
             continue
         elif recursive:
-            yield from read_path(each, recursive=True)
+            yield from _read_path(each, errors, recursive=True)
         elif any(inner.suffix in _SUFFIXES for inner in each.rglob("*")):
             console.warning(f"{each} is skipped; use --recursive to read subdirectories")
 
 
-def build_kustomization(directory: Path) -> list[Document]:
-    """Return the objects of a kustomization, or raise ManifestError.
+def _build_kustomization(directory: Path, errors: list[str]) -> list[Manifest]:
+    """Return the objects of a kustomization.
 
     One that only lists local `resources` and sets `namespace` needs no other program. Any other is built by kustomize
     or kubectl.
     """
     if not directory.exists():
-        raise ManifestError(f"{directory} does not exist; check the path")
-    if _find_kustomization(directory) is None:
-        raise ManifestError(f"{directory}: not a directory with a kustomization.yaml; use --filename for plain files")
+        errors.append(f"{directory} does not exist; check the path")
+        return []
+    if (file := _find_kustomization(directory)) is None:
+        errors.append(f"{directory}: not a directory with a kustomization.yaml; use --filename for plain files")
+        return []
     try:
-        return list(_build_plain(directory, ()))
+        return list(_build_plain(file, (), errors))
     except _NeedsKustomize as feature:
         command = next((each for each in _BUILD_COMMANDS if shutil.which(each[0])), None)
         if command is None:
-            raise ManifestError(f"{feature} needs kustomize or kubectl; install one of them") from None
+            errors.append(f"{feature} needs kustomize or kubectl; install one of them")
+            return []
     name = " ".join((*command, str(directory)))
+    try:
+        output = _run_build(command, directory)
+    except ManifestError as error:
+        # The program reports only its first error, and often without the line.
+        input_errors: list[str] = []
+        _read_inputs(file, set(), input_errors)
+        errors += input_errors or [f"{name}: {error}"]
+        return []
+    inputs = partial(_inputs_of_kind, cache(lambda: _read_inputs(file, set(), [])))
+    documents = parse_documents(f"output of {name}", output, errors)
+    return list(_objects([(each, replace(source, inputs=inputs)) for each, source in documents], errors))
+
+
+def _run_build(command: Iterable[str], directory: Path) -> bytes:
+    """Return the output of kustomize or kubectl, or raise ManifestError."""
     # Some versions of kustomize copy environment variables into the manifests, which a plan prints.
     environment = {key: value for key, value in os.environ.items() if not key.startswith("SNOWFLAKE_")}
     try:
@@ -111,47 +112,96 @@ def build_kustomization(directory: Path) -> list[Document]:
             [*command, directory.absolute()], capture_output=True, check=False, env=environment
         )
     except OSError as error:
-        raise ManifestError(f"{name}: {error.strerror}") from error
+        raise ManifestError(str(error.strerror)) from error
     if built.returncode:
-        raise ManifestError(f"{name}: {built.stderr.decode(errors='replace')}")
-    return list(_objects(name, _parse(name, built.stdout)))
+        raise ManifestError(built.stderr.decode(errors="replace"))
+    return built.stdout
+
+
+def _read_inputs(kustomization: Path, visited: set[Path], errors: list[str]) -> list[Manifest]:
+    """Return the local manifests and patches that kustomize reads for a kustomization, as they are in their files."""
+    visited.add(root := kustomization.parent.resolve())
+    inputs: list[Manifest] = []
+    for path in _listed_paths(kustomization, errors):
+        if (inner := _find_kustomization(path)) and path.resolve() not in visited:
+            inputs += _read_inputs(inner, visited, errors)
+        elif path.is_file() and path.resolve().is_relative_to(root):
+            inputs += (Manifest(each, source) for each, source in _load(path, errors) if isinstance(each, dict))
+    return inputs
+
+
+def _listed_paths(kustomization: Path, errors: list[str]) -> Iterator[Path]:
+    for fields, _ in _load(kustomization, errors):
+        lists = [fields.get(each) for each in _INPUT_FIELDS] if isinstance(fields, dict) else []
+        for item in chain.from_iterable(each for each in lists if isinstance(each, list)):
+            match item:
+                # An inline patch has line breaks.
+                case str(path) | {"path": str(path)} if "\n" not in path:
+                    yield Path(os.path.normpath(kustomization.parent / path))
+
+
+def _inputs_of_kind(read: Callable[[], list[Manifest]], kind: str) -> list[Manifest]:
+    return [each for each in read() if each.get("kind") == kind]
 
 
 def _find_kustomization(directory: Path) -> Path | None:
     return next((directory / each for each in _KUSTOMIZATION_FILES if (directory / each).is_file()), None)
 
 
-def _build_plain(directory: Path, parents: tuple[Path, ...]) -> Iterator[Document]:
+def _build_plain(file: Path, parents: tuple[Path, ...], errors: list[str]) -> Iterator[Manifest]:
     """Build a kustomization without kustomize. `parents` are the directories that include it."""
-    if (file := _find_kustomization(directory)) is None:
-        raise ManifestError(f"{directory}: kustomization.yaml not found")
-    if (root := directory.resolve()) in parents:
-        raise ManifestError(f"{file} includes itself; remove the cycle from resources")
-    resources, namespace = _read_plain_kustomization(file)
-    for each in resources:
-        path = directory / each
-        if path.is_dir():
-            documents = _build_plain(path, (*parents, root))
-        elif ":" in each or each.startswith("github.com/") or not path.resolve().is_relative_to(root):
-            raise _NeedsKustomize(f"{file}: the resource {each}")
+    try:
+        resources, namespace = _read_plain_kustomization(file, errors)
+    except ManifestError as error:
+        errors += error.errors
+        return
+    roots = (*parents, file.parent.resolve())
+    for name, source in resources:
+        for each in _read_resource(file.parent, name, source, roots, errors):
+            if not _is_local_config(each):
+                yield _in_namespace(each, namespace) if namespace else each
+
+
+def _read_resource(
+    directory: Path, name: str, source: Source, roots: tuple[Path, ...], errors: list[str]
+) -> Iterator[Manifest]:
+    """Yield the objects of one item of `resources`. `roots` ends with the resolved `directory`."""
+    path = directory / name
+    if path.is_dir():
+        if (file := _find_kustomization(path)) is None:
+            errors.append(f"{source.location()}: {name}: kustomization.yaml not found")
+        elif path.resolve() in roots:
+            errors.append(f"{source.location()}: {file} includes itself; remove the cycle from resources")
         else:
-            documents = _read_file(path)
-        for source, one in documents:
-            if not _is_local_config(one):
-                yield source, _in_namespace(one, namespace) if namespace else one
+            yield from _build_plain(file, roots, errors)
+    elif ":" in name or name.startswith("github.com/") or not path.resolve().is_relative_to(roots[-1]):
+        raise _NeedsKustomize(f"{source.location()}: the resource {name}")
+    elif path.exists():
+        yield from _objects(_load(path, errors), errors)
+    else:
+        others = [each.name for each in path.parent.glob("*")]
+        errors.append(f"{source.location()}: {name}: No such file or directory{suggest(path.name, others)}")
 
 
-def _read_plain_kustomization(file: Path) -> tuple[list[str], str]:
-    """Return the `resources` and the `namespace`, which may be empty. Raise _NeedsKustomize for any other feature."""
-    fields = next(iter(_load(file)), None)
-    if not isinstance(fields, dict):
-        raise ManifestError(f"{file}: expected a kustomization")
+def _read_plain_kustomization(file: Path, errors: list[str]) -> tuple[list[tuple[str, Source]], str]:
+    """Return the `resources` with their places, and the `namespace`, which may be empty.
+
+    Raises:
+        ManifestError: The file is not a valid kustomization.
+        _NeedsKustomize: It uses any other feature.
+    """
+    documents = _load(file, errors)
+    if not (documents and isinstance(documents[0][0], dict)):
+        raise ManifestError(f"{file}:1: expected a kustomization")
+    fields, source = documents[0]
     if other := sorted(fields.keys() - _PLAIN_FIELDS):
-        raise _NeedsKustomize(f"{file}: the field {other[0]}")
+        raise _NeedsKustomize(f"{source.location(other[0])}: the field {other[0]}")
     resources, namespace = fields.get("resources") or [], fields.get("namespace") or ""
-    if not (isinstance(resources, list) and all(isinstance(each, str) for each in (*resources, namespace))):
-        raise ManifestError(f"{file}: resources must be a list of paths, and namespace must be a string")
-    return resources, namespace
+    if not (isinstance(resources, list) and all(isinstance(each, str) for each in resources)):
+        raise ManifestError(f"{source.location('resources')}: resources must be a list of paths")
+    if not isinstance(namespace, str):
+        raise ManifestError(f"{source.location('namespace')}: namespace must be a string")
+    return [(each, source.child("resources", index)) for index, each in enumerate(resources)], namespace
 
 
 def _is_local_config(manifest: Mapping[str, Any]) -> bool:
@@ -162,82 +212,52 @@ def _is_local_config(manifest: Mapping[str, Any]) -> bool:
     return False
 
 
-def _in_namespace(manifest: dict[str, Any], namespace: str) -> dict[str, Any]:
+def _in_namespace(manifest: Manifest, namespace: str) -> Manifest:
     """Apply the `namespace` of a kustomization, which replaces that of a manifest and renames a Namespace."""
     metadata, kind = manifest.get("metadata"), manifest.get("kind")
     if not isinstance(metadata, Mapping) or any(each.kind == kind and not each.path.namespaced for each in RESOURCES):
         return manifest
-    return {**manifest, "metadata": {**metadata, "name" if kind == NAMESPACES.kind else "namespace": namespace}}
+    field = "name" if kind == NAMESPACES.kind else "namespace"
+    return Manifest({**manifest, "metadata": {**metadata, field: namespace}}, manifest.source)
 
 
-def _read_file(file: Path) -> Iterator[Document]:
-    source, documents = "standard input" if str(file) == "-" else str(file), _load(file)
-    if str(file) == "-" and not documents:
+def _load(file: Path, errors: list[str]) -> list[tuple[Any, Source]]:
+    if str(file) != "-":
+        try:
+            return parse_documents(str(file), file.read_bytes(), errors)
+        except OSError as error:
+            errors.append(f"{file}: {error.strerror}")
+            return []
+    earlier_errors = len(errors)
+    documents = parse_documents("standard input", sys.stdin.buffer.read(), errors)
+    if not documents and len(errors) == earlier_errors:
         # The command that feeds the pipe has probably failed.
-        raise ManifestError("standard input is empty")
-    return _objects(source, documents)
-
-
-def _load(file: Path) -> list[Any]:
-    try:
-        # Parse from a stream so that YAML errors include the file name.
-        with nullcontext(sys.stdin.buffer) if str(file) == "-" else file.open("rb") as stream:
-            return _parse(str(file), stream)
-    except OSError as error:
-        raise ManifestError(f"{file}: {error.strerror}") from error
-
-
-def _parse(source: str, stream: IO[bytes] | bytes) -> list[Any]:
-    try:
-        documents = [each for each in yaml.load_all(stream, _Loader) if each is not None]
-    except yaml.YAMLError as error:
-        raise ManifestError(str(error)) from error
-    except ValueError as error:
-        raise ManifestError(f"{source}: {error}") from error
-    check_aliases(source, documents)
+        errors.append("standard input is empty")
     return documents
 
 
-def check_aliases(source: str, documents: list[Any]) -> None:
-    """Raise ManifestError if expanding the aliases of parsed YAML would take too long."""
-    if _count_repeated(documents) > _MAX_REPEATED_VALUES:
-        raise ManifestError(f"{source}: YAML aliases repeat more than {_MAX_REPEATED_VALUES:,} values; use fewer")
-
-
-def _count_repeated(documents: list[Any]) -> int:
-    """Return the number of values that aliases of lists and maps add, without expanding them."""
-    sizes: dict[int, int] = {}
-    repeated = 0
-
-    def size(value: object) -> int:
-        nonlocal repeated
-        if not isinstance(value, dict | list):
-            return 1
-        if id(value) in sizes:
-            repeated += sizes[id(value)]
-        else:
-            sizes[id(value)] = 1  # an alias may contain itself
-            sizes[id(value)] += sum(map(size, value.values() if isinstance(value, dict) else value))
-        return sizes[id(value)]
-
-    size(documents)
-    return repeated
-
-
-def _objects(source: str, documents: list[Any]) -> Iterator[Document]:
+def _objects(documents: Iterable[tuple[Any, Source]], errors: list[str]) -> Iterator[Manifest]:
     """Yield the documents, with each list replaced by its items. For kubectl, any document with `items` is a list."""
-    for each in documents:
+    for each, source in documents:
         if not isinstance(each, dict):
-            raise ManifestError(f"{source}: expected a manifest, got {type(each).__name__}")
-        api_version = str(each.get("apiVersion", _KUSTOMIZE_GROUP))
-        if each.get("kind") == "Kustomization" and api_version.startswith(_KUSTOMIZE_GROUP):
-            raise ManifestError(f"{source}: this is a kustomization; pass its directory with --kustomize")
-        if "items" not in each:
-            yield source, each
-            continue
+            errors.append(f"{source.location()}: expected a manifest, got {type(each).__name__}")
+        elif _is_kustomization(each):
+            errors.append(f"{source.location()}: this is a kustomization; pass its directory with --kustomize")
+        elif "items" in each:
+            yield from _objects(_list_items(each, source), errors)
+        else:
+            yield Manifest(each, source)
+
+
+def _is_kustomization(document: Mapping[str, Any]) -> bool:
+    api_version = str(document.get("apiVersion", _KUSTOMIZE_GROUP))
+    return document.get("kind") == "Kustomization" and api_version.startswith(_KUSTOMIZE_GROUP)
+
+
+def _list_items(document: Mapping[str, Any], source: Source) -> Iterator[tuple[Any, Source]]:
+    items = document["items"] or []
+    implied = {key: str(document[key]).removesuffix("List") for key in ("apiVersion", "kind") if key in document}
+    for index, each in enumerate(items if isinstance(items, list) else [items]):
         # An item without a kind has that of the list.
-        implied = {key: str(each[key]).removesuffix("List") for key in ("apiVersion", "kind") if key in each}
-        items = each["items"] if isinstance(each["items"], list) else [each["items"]] if each["items"] else []
-        yield from _objects(
-            source, [one | implied if isinstance(one, dict) and not one.get("kind") else one for one in items]
-        )
+        item = each | implied if isinstance(each, dict) and not each.get("kind") else each
+        yield item, source.child("items", index)

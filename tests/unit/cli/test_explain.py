@@ -151,10 +151,16 @@ def test_immutable_field_change_is_denied_without_force_new(claimed: CliCluster,
     claimed.record_ownership(identity)
     verdict, message = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
     assert verdict == "denied"
-    assert message.startswith("spec.transient cannot be changed from true to false")
+    assert message.startswith(f"{tmp_path}/manifest.yaml:9: spec.transient cannot be changed from true to false")
     spec_hash = message.split("freehold.dev/force-new=")[1].split(".")[0]
     forced = manifest(tmp_path, annotations={"freehold.dev/force-new": spec_hash}, name="NEW", transient=False)
     assert "denied" not in dict(findings(claimed, forced))
+
+
+def test_misspelled_field_of_a_manifest_is_located(cluster: CliCluster, tmp_path: Path) -> None:
+    assert findings(cluster, manifest(tmp_path, name="NEW", trnsient=True)) == [
+        ("denied", f"{tmp_path}/manifest.yaml:9: spec.trnsient: unknown field; did you mean transient?")
+    ]
 
 
 async def test_validation_errors_are_reported(claimed: CliCluster) -> None:

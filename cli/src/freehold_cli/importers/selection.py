@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
-from difflib import get_close_matches
 
 from freehold.api.access import WILDCARD, matches
+from freehold.base.text import suggest
 
 _PART = re.compile(r'"((?:[^"]|"")++)"?|([^."\s]++)')
 
@@ -123,6 +123,5 @@ def _kinds(text: str, known: Collection[str]) -> Collection[str]:
         return known
     if name := by_lowercase.get(wanted) or by_lowercase.get(wanted.removesuffix("s")):
         return (name,)
-    similar = get_close_matches(wanted, by_lowercase, n=1)
-    hint = f"did you mean {by_lowercase[similar[0]]}?" if similar else "run `freehold kinds` to list the kinds"
-    raise InvalidSelection(f"--kind: {text!r} is not a kind that can be imported; {hint}")
+    hint = suggest(wanted, known) or "; run `freehold kinds` to list the kinds"
+    raise InvalidSelection(f"--kind: {text!r} is not a kind that can be imported{hint}")

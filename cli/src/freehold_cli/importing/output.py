@@ -27,7 +27,7 @@ from freehold_cli import console
 from freehold_cli.importers.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold_cli.importers.result import ImportResult
 from freehold_cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
-from freehold_cli.manifest_files import ManifestError, build_kustomization, read_path
+from freehold_cli.manifest_files import read_documents
 from freehold_cli.options import ManifestOptions
 
 if TYPE_CHECKING:  # It loads the Snowflake driver, which the offline importers do not need.
@@ -83,9 +83,9 @@ class Output:
         """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
         out, names, lost = self.options.out, {(each.kind, each.name) for each in applied}, set[str]()
         for file in displaced_files(out, paths) if names else ():
-            with suppress(ManifestError, LookupError, TypeError):  # not a manifest
-                documents = build_kustomization(out) if file == out / KUSTOMIZATION else read_path(file)
-                found = ((each["kind"], each["metadata"]["name"]) for _, each in documents)
+            documents, _ = read_documents((), [out]) if file == out / KUSTOMIZATION else read_documents([file])
+            with suppress(LookupError, TypeError):  # not a manifest
+                found = ((each["kind"], each["metadata"]["name"]) for each in documents)
                 lost.update(" ".join(each) for each in found if each in names)
         if lost:
             raise FolderError(

@@ -10,8 +10,8 @@ from freehold_cli import console
 from freehold_cli.importers.permifrost.convert import convert
 from freehold_cli.importers.permifrost.file import InvalidFile
 from freehold_cli.importing.output import Output
-from freehold_cli.manifest_files import ManifestError, check_aliases
 from freehold_cli.options import ManifestOptions
+from freehold_cli.yaml_documents import ManifestError, check_aliases
 
 
 def import_permifrost(file: Path, options: ManifestOptions) -> None:

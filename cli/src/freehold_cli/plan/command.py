@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Mapping, Sequence
+from collections.abc import Collection, Generator, Mapping, Sequence
 from typing import Any, TypeVar
 
 import typer
 from pydantic import ValidationError
 
 from freehold.admission.checks import annotation_warnings
-from freehold.admission.subject import Subject
+from freehold.admission.subject import SnowflakeSubject, Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
+from freehold.base.text import suggest
 from freehold.catalog.crd_rules import can_evaluate_cel
-from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.kube.environment import context_namespace
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -28,23 +28,22 @@ from freehold.snowflake.planner import diff
 from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.planner.grants.statements import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
-from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli import console
 from freehold_cli.console import EXIT_FAILURE
-from freehold_cli.manifest_files import ManifestError, build_kustomization, read_path
 from freehold_cli.manifests import (
+    RESOURCES_BY_KIND,
     InvalidManifest,
     error_messages,
     manifest_key,
     manifest_namespace,
-    select_manifests,
-    set_namespaces,
+    read_manifests,
 )
 from freehold_cli.options import PlanFormat, PlanOptions
-from freehold_cli.plan.manifests import BUILT_IN_TYPES, RESOURCES_BY_KIND, check_manifest
+from freehold_cli.plan.manifests import check_manifest, deny
 from freehold_cli.plan.markdown import format_markdown
 from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement, print_text
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
+from freehold_cli.yaml_documents import ManifestError
 
 T = TypeVar("T")
 
@@ -58,12 +57,14 @@ def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
     for manifest in (each for each in valid.values() if each["kind"] in KINDS):
         key, kind = manifest_key(manifest), KINDS[manifest["kind"]]
         try:
-            if kind.spec.model_validate(manifest["spec"]).management_policies.observe_only:
+            spec = kind.spec.model_validate(manifest["spec"])
+            if spec.management_policies.observe_only:
                 entries.append(PlanEntry(key, "", PlanAction.NONE))
                 continue
-            statements, notes = _create_statements(kind, manifest, valid)
+            _check_offline(Subject(kind, Object(dict(manifest)), spec), key.namespace, by_key)
+            statements, notes = _create_statements(kind, spec, manifest, valid)
         except (InvalidManifest, InvalidName, LookupError, ValidationError) as error:
-            entries.append(PlanEntry(key, "", PlanAction.DENY, reason="; ".join(error_messages(error))))
+            entries.append(deny(manifest, error_messages(error)))
             continue
         texts = tuple(each.for_review for each in statements)
         entries.append(PlanEntry(key, "", PlanAction.CREATE, statements=texts, notes=notes))
@@ -74,7 +75,8 @@ def _print_script(entries: Sequence[PlanEntry]) -> None:
     """Print the statements of an offline plan, and everything else to standard error."""
     for entry in entries:
         if entry.action is PlanAction.DENY:
-            console.error(f"{entry.resource}: {entry.reason}")
+            for each in entry.errors:
+                console.error(str(each._replace(message=f"{entry.resource}: {each.message}")))
         elif entry.action.is_change:
             console.out.print(console.escape_unprintable(f"-- {entry.resource}"), style="dim", markup=False)
         for statement in entry.statements:
@@ -83,13 +85,31 @@ def _print_script(entries: Sequence[PlanEntry]) -> None:
             console.warning(f"{entry.resource}: {note}")
 
 
+def _check_offline(subject: SnowflakeSubject, namespace: str, keys: Collection[tuple[str, str, str]]) -> None:
+    """Raise InvalidManifest if the webhook would deny a spec, or if it refers to resources without a manifest."""
+    errors = list(finding.messages) if (finding := spec_error(subject)) else []
+    for each in find_references(subject.spec, namespace):
+        if (each.kind, each.namespace, each.name) not in keys:
+            hint = _suggest_reference(each, keys) or "; add its file, or correct it"
+            errors.append(f"spec.{each.field}: {each.display_name} not found in the manifests{hint}")
+    if errors:
+        raise InvalidManifest(errors)
+
+
+def _suggest_reference(reference: ResourceRef, keys: Collection[tuple[str, str, str]]) -> str:
+    others = [(namespace, name) for kind, namespace, name in keys if kind == reference.kind]
+    hint = suggest(reference.name, [name for namespace, name in others if namespace == reference.namespace])
+    elsewhere = [namespace for namespace, name in others if name == reference.name]
+    return f"; did you mean {elsewhere[0]}/{reference.name}?" if elsewhere else hint
+
+
 def _create_statements(
-    kind: Kind, manifest: Mapping[str, Any], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
+    kind: Kind,
+    spec: SnowflakeSpec,
+    manifest: Mapping[str, Any],
+    manifests: Mapping[tuple[str, str, str], Mapping[str, Any]],
 ) -> tuple[tuple[Sql, ...], tuple[str, ...]]:
     """Return the statements that create the object of a manifest, and any warnings."""
-    spec = kind.spec.model_validate(manifest.get("spec", {}))
-    if finding := spec_error(Subject(kind, Object(dict(manifest)), spec)):
-        raise InvalidManifest(finding.messages)
     namespace = manifest_namespace(manifest)
     references = {
         each.field: _resolve_offline(
@@ -132,8 +152,7 @@ def _referenced_spec(
 ) -> SnowflakeSpec:
     manifest = manifests.get((reference.kind, reference.namespace, reference.name))
     if manifest is None:
-        target = f"{reference.kind} {reference.namespace}/{reference.name}"
-        raise LookupError(f"spec.{reference.field}: {target} not found in the manifests; add its file, or correct it")
+        raise LookupError(f"depends on {reference.display_name}, which is denied or has no manifest")
     return KINDS[reference.kind].spec.model_validate(manifest["spec"])
 
 
@@ -141,7 +160,6 @@ EXIT_CHANGES = 2
 """Exit code for a plan with changes, as in `terraform plan -detailed-exitcode`."""
 
 
-_READ_TYPES = (PROVIDER_CONFIG.path, *(each.resource.path for each in CUSTOM_KINDS.values()), *BUILT_IN_TYPES)
 _NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold-cli[cel]'`"
 _PARTIAL_PRUNE = (
     "if all manifests of a namespace were removed, its deletions are not in this plan; "
@@ -156,16 +174,16 @@ def plan_manifests(options: PlanOptions) -> None:
     if (options.selector and not options.prune) or (options.prune and options.offline):
         raise console.fail("--selector requires --prune, which cannot be used with --offline")
     try:
-        documents = [each for path in options.files or () for each in read_path(path, recursive=options.recursive)]
-        documents += (each for directory in options.kustomizations or () for each in build_kustomization(directory))
-        manifests = select_manifests(documents, *_READ_TYPES)
-        namespace = options.namespace or context_namespace(options.context)
-        set_namespaces(manifests, namespace, enforce=bool(options.namespace))
-        manifests = _without_repetitions(manifests)
-    except (ManifestError, OSError, RecursionError) as error:
-        raise console.fail(str(error)) from error
-    if not (documents or options.selector or (options.prune and options.namespace)):
-        raise console.fail("no manifests found; check the paths, or add --recursive")
+        manifests = read_manifests(
+            options.files or (),
+            options.kustomizations or (),
+            recursive=options.recursive,
+            namespace=options.namespace or context_namespace(options.context),
+            enforce_namespace=bool(options.namespace),
+            allow_empty=bool(options.selector or (options.prune and options.namespace)),
+        )
+    except ManifestError as error:
+        raise console.fail_all(error.errors) from error
     warnings = [] if can_evaluate_cel() else [_NO_CEL]
     if options.prune and not (options.namespace or options.selector):
         warnings.append(_PARTIAL_PRUNE)
@@ -195,15 +213,6 @@ def _print_plan(entries: Sequence[PlanEntry], warnings: Sequence[str], output: P
         _print_script(entries)
     else:
         print_text(entries)
-
-
-def _without_repetitions(manifests: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return one manifest for each resource. Raise ManifestError if two of them differ."""
-    unique: dict[Key, dict[str, Any]] = {}
-    for each in manifests:
-        if unique.setdefault(key := manifest_key(each), each) != each:
-            raise ManifestError(f"{key} has two different manifests; remove or rename one")
-    return list(unique.values())
 
 
 def _warn_of_omissions(manifests: Sequence[Mapping[str, Any]], warnings: Sequence[str], *, offline: bool) -> None:

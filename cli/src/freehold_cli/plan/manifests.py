@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -11,21 +11,22 @@ from typing import Any
 from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
-from freehold.catalog.crd_rules import find_violations
-from freehold.catalog.registry import DECLARED_KINDS, RESOURCES
+from freehold.catalog.crd_rules import check_fields, check_metadata
+from freehold.catalog.registry import DECLARED_KINDS
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import Forbidden
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold_cli.explanation import CheckResult, explain_change
-from freehold_cli.manifests import apply_manifest, error_messages, manifest_key
+from freehold_cli.locations import locate_errors
+from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, crd_errors, manifest_key, string_map_errors
 from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
 
-RESOURCES_BY_KIND = {each.kind: each for each in RESOURCES}
-
-BUILT_IN_TYPES = (NAMESPACES, SECRETS)
-"""Types whose manifests get no entry in a plan, but affect other entries."""
+_BUILT_IN_FIELDS = {
+    NAMESPACES.kind: ("apiVersion", "kind", "metadata", "spec", "status"),
+    SECRETS.kind: ("apiVersion", "kind", "metadata", "data", "stringData", "type", "immutable"),
+}
 
 UNPREDICTABLE = "the effect of this kind cannot be planned; review its spec"
 
@@ -76,26 +77,24 @@ def _secret_data(manifest: Mapping[str, Any]) -> dict[str, str]:
     return {**manifest.get("data", {}), **plain}
 
 
-def check_secret(manifest: Mapping[str, Any]) -> PlanEntry | None:
-    """Return the denial of a Secret that the API server would reject, or None."""
-    try:
-        for each in () if is_encrypted(manifest) else _secret_data(manifest).values():
-            base64.b64decode(each.replace("\n", ""), validate=True)
-    except (AttributeError, TypeError, ValueError):
-        reason = "data must be a map of base64 strings, and stringData a map of strings"
-        return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason=reason)
-    return None
+def _secret_errors(manifest: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the reasons why the API server would reject the values of a Secret. They contain no value."""
+    for field in ("data", "stringData"):
+        yield from string_map_errors(manifest.get(field, {}), field)
+    if not isinstance(data := manifest.get("data"), dict):
+        return
+    for key, value in data.items():
+        try:
+            if isinstance(value, str):
+                base64.b64decode(value.replace("\n", ""), validate=True)
+        except ValueError:
+            yield f"data.{key}: must be base64; use stringData for plain text"
 
 
-def check_crd(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
-    """Return the denial of a manifest that violates the CRD of its kind, or None."""
-    errors = find_violations(manifest, stored.raw if stored else None)
-    try:
-        RESOURCES_BY_KIND[manifest["kind"]].spec.model_validate(manifest.get("spec", {}))
-    except ValidationError as error:
-        # The model has the more helpful messages, and covers most of the schema.
-        errors = list(error_messages(error))
-    return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason="; ".join(errors)) if errors else None
+def deny(manifest: Mapping[str, Any], messages: Iterable[str]) -> PlanEntry:
+    """Return the entry of a rejected manifest. Each message gets the file and line of its field."""
+    errors = tuple(locate_errors(manifest, messages))
+    return PlanEntry(manifest_key(manifest), "", PlanAction.DENY, reason="; ".join(map(str, errors)), errors=errors)
 
 
 def plan_unread_kind(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry:
@@ -161,5 +160,10 @@ async def check_admission(
 def check_manifest(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
     """Return the denial of a manifest that the API server would reject, or None."""
     if manifest["kind"] in RESOURCES_BY_KIND:
-        return check_crd(manifest, stored)
-    return check_secret(manifest) if manifest["kind"] == SECRETS.kind else None
+        errors = crd_errors(manifest, stored)
+    elif is_encrypted(manifest):
+        errors = []
+    else:
+        errors = [*check_fields(manifest, _BUILT_IN_FIELDS[manifest["kind"]]), *check_metadata(manifest["metadata"])]
+        errors += _secret_errors(manifest)
+    return deny(manifest, errors) if errors else None

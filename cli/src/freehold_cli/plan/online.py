@@ -17,10 +17,10 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli import console
 from freehold_cli.cluster import run_in_cluster
 from freehold_cli.console import EXIT_FAILURE
-from freehold_cli.manifests import manifest_key
+from freehold_cli.manifests import RESOURCES_BY_KIND, manifest_key
 from freehold_cli.options import PlanOptions
 from freehold_cli.plan import postgres
-from freehold_cli.plan.manifests import RESOURCES_BY_KIND, check_manifest, plan_unread_kind
+from freehold_cli.plan.manifests import check_manifest, plan_unread_kind
 from freehold_cli.plan.output import PlanEntry
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 

@@ -18,6 +18,7 @@ from freehold.kube.objects import Key
 from freehold.snowflake.model.steps import FieldDiff
 from freehold_cli import console
 from freehold_cli.console import escape_unprintable
+from freehold_cli.locations import LocatedError
 
 
 class PlanAction(StrEnum):
@@ -80,6 +81,7 @@ class PlanEntry:
         reason: Reason that the resource is denied or the object is left unchanged.
         manifest: The Kubernetes object to create, if any.
         runs_script: The resource may run any SQL.
+        errors: The parts of `reason` with their files and lines, if it is about a manifest.
     """
 
     resource: Key
@@ -91,6 +93,7 @@ class PlanEntry:
     notes: tuple[str, ...] = ()
     manifest: Mapping[str, Any] | None = None
     runs_script: bool = False
+    errors: tuple[LocatedError, ...] = ()
 
     @property
     def is_destructive(self) -> bool:
@@ -116,7 +119,8 @@ class PlanEntry:
     @property
     def details(self) -> list[str]:
         """The differences and the reason."""
-        return [*map(_format_difference, self.differences), *([self.reason] if self.reason else [])]
+        reasons = [str(each) for each in self.errors] or [self.reason]
+        return [*map(_format_difference, self.differences), *filter(None, reasons)]
 
     @property
     def manifest_lines(self) -> list[str]:

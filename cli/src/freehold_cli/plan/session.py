@@ -29,11 +29,10 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_cli import console
 from freehold_cli.login.provider import USER_VARIABLE
-from freehold_cli.manifests import apply_manifest, manifest_key
+from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, manifest_key
 from freehold_cli.plan import postgres
 from freehold_cli.plan.logins import ManifestLogins
 from freehold_cli.plan.manifests import (
-    RESOURCES_BY_KIND,
     UNPREDICTABLE,
     is_encrypted,
     overlay_built_ins,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
-from difflib import get_close_matches
 from typing import Any
 
 from freehold.admission.result import Cause, Finding, error, missing_dependency, warning
@@ -20,6 +19,7 @@ from freehold.api.annotations import (
     USER_ANNOTATIONS,
 )
 from freehold.api.resource import FREEHOLD_GROUP, ResourceType
+from freehold.base.text import closest
 from freehold.catalog import registry
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import (
@@ -54,8 +54,8 @@ def annotation_warnings(path: ResourceType, resource: Object) -> Iterator[str]:
     unknown = sorted(key for key in annotations.keys() - KNOWN_ANNOTATIONS if key.startswith(prefix))
     for key in unknown[:_MAX_UNKNOWN_ANNOTATIONS]:
         # The common prefix would make all names look similar.
-        similar = get_close_matches(key.removeprefix(prefix), [each.removeprefix(prefix) for each in usable], n=1)
-        yield f"unknown annotation {key} is ignored" + (f"; did you mean {prefix}{similar[0]}?" if similar else "")
+        similar = closest(key.removeprefix(prefix), [each.removeprefix(prefix) for each in usable])
+        yield f"unknown annotation {key} is ignored" + (f"; did you mean {prefix}{similar}?" if similar else "")
     if annotations.get(ABANDON, "true") not in ("true", "false"):
         yield f'annotation {ABANDON} is ignored; to keep the object on deletion, its value must be "true"'
     if TRANSFER_ANNOTATION in annotations and not transfer_target(Holder.of(path, resource), annotations):

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
+from difflib import get_close_matches
 
 import orjson
 
@@ -12,6 +13,7 @@ _YAML_UNSAFE = re.compile(r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
 """Characters that JSON allows unescaped but YAML rejects or treats as line breaks."""
 
 _MAX_LISTED_NAMES = 5
+_MIN_SUFFIX_LENGTH = 3
 
 _TAIL_BYTES = 160
 """Length of the end of a string that truncation keeps. The query ID comes last in an error message."""
@@ -49,6 +51,24 @@ def format_names(names: Sequence[str]) -> str:
     """Join the first few names and count the rest."""
     more = f" and {len(names) - _MAX_LISTED_NAMES:,} more" if len(names) > _MAX_LISTED_NAMES else ""
     return ", ".join(names[:_MAX_LISTED_NAMES]) + more
+
+
+def closest(word: str, candidates: Iterable[str]) -> str:
+    """Return the candidate that is most similar to a word, ignoring case, or "" if none is similar.
+
+    The word may also be the end of the candidate, as Role is of AccountRole.
+    """
+    wanted, by_lowercase = word.lower(), {each.lower(): each for each in candidates}
+    similar = get_close_matches(wanted, by_lowercase, n=1)
+    if not similar and len(wanted) >= _MIN_SUFFIX_LENGTH:
+        similar = sorted((each for each in by_lowercase if each.endswith(wanted)), key=len)
+    return by_lowercase[similar[0]] if similar else ""
+
+
+def suggest(word: str, candidates: Iterable[str]) -> str:
+    """Return "; did you mean X?" to append to the error about a word, or "" if no candidate is similar."""
+    similar = closest(word, candidates)
+    return f"; did you mean {similar}?" if similar else ""
 
 
 def with_article(kind: str) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from pydantic_core import SchemaValidator, core_schema
 
 from freehold.api.quantity import parse_quantity
+from freehold.base.text import closest, suggest
 from freehold.catalog.crd import build_crd
 from freehold.catalog.registry import RESOURCES
 
@@ -32,6 +33,7 @@ _TYPES: Mapping[str, tuple[type, ...]] = {
     "integer": (int,),
     "number": (int, float),
 }
+_UNQUOTED = {"integer": re.compile(r"-?\d+"), "boolean": re.compile("true|false")}
 _MAX_INTEGER = 2**63 - 1
 _LIMITS: Mapping[str, tuple[Callable[[Any, Any], bool], str]] = {
     "minLength": (operator.ge, "must have at least {} characters"),
@@ -45,7 +47,7 @@ _LIMITS: Mapping[str, tuple[Callable[[Any, Any], bool], str]] = {
 }
 _NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?")
 _MAX_NAME_LENGTH = 253
-_METADATA_FIELDS = frozenset(
+METADATA_FIELDS = frozenset(
     {"name", "generateName", "namespace", "labels", "annotations", "finalizers", "ownerReferences", "managedFields"}
     | {"uid", "resourceVersion", "generation", "selfLink"}
     | {"creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds"}
@@ -64,15 +66,27 @@ def find_violations(manifest: Mapping[str, Any], stored: Mapping[str, Any] | Non
     one is accepted ("Validation ratcheting").
     """
     root, api_version = _schema(manifest["kind"])
-    if manifest.get("apiVersion", api_version) != api_version:
-        return [f"apiVersion: {manifest['apiVersion']} is not served; use {api_version}"]
     new, old = (each and _with_defaults(root, {**each, "status": None}) for each in (manifest, stored))
     nodes = list(_changed_nodes(root, new, old, ""))
-    errors = [*_check_metadata(manifest["metadata"]), *(error for each in nodes for error in _check_value(*each))]
-    if errors or not can_evaluate_cel():
-        # The rules rely on the types of the fields.
-        return errors
-    return [error for each in nodes for error in _check_rules(*each)]
+    errors = [*check_metadata(manifest["metadata"]), *(error for each in nodes for error in _check_value(*each))]
+    if can_evaluate_cel():
+        # The rules of a node rely on the types of its fields.
+        valid = [each for each in nodes if not any(error.startswith(each[-1]) for error in errors)]
+        errors += [error for each in valid for error in _check_rules(*each)]
+    if manifest.get("apiVersion", api_version) != api_version:
+        errors.insert(0, f"apiVersion: {manifest['apiVersion']} is not served; use {api_version}")
+    return errors
+
+
+def check_fields(
+    fields: Collection[str], known: Collection[str], required: Collection[str] = (), path: str = ""
+) -> Iterator[str]:
+    """Yield the unknown and the missing fields of the object at a path. A misspelled field is one error."""
+    unknown = [each for each in fields if each not in known]
+    yield from (f"{_join(path, each)}: unknown field{suggest(each, known)}" for each in unknown)
+    for name in required:
+        if name not in fields and not any(closest(each, known) == name for each in unknown):
+            yield f"{_join(path, name)}: is required"
 
 
 def without_nulls(value: Any) -> Any:
@@ -134,8 +148,9 @@ def _item_key(schema: Schema, item: Any) -> str:
     return ", ".join(repr(item.get(each)) for each in keys) if keys and isinstance(item, dict) else repr(item)
 
 
-def _check_metadata(metadata: Mapping[str, Any]) -> Iterator[str]:
-    yield from (f"metadata.{each}: unknown field" for each in metadata if each not in _METADATA_FIELDS)
+def check_metadata(metadata: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the unknown fields and the invalid names of metadata that has a name."""
+    yield from check_fields(metadata, METADATA_FIELDS, path="metadata")
     if (namespace := metadata.get("namespace")) and not _NAME.fullmatch(namespace):
         yield f"metadata.namespace: {namespace!r} is invalid; use lowercase letters, digits and '-'"
     name = metadata["name"]
@@ -151,16 +166,27 @@ def _check_value(schema: Schema, value: Any, _old: Any, path: str) -> Iterator[s
     expected = ["integer", "string"] if schema.get("x-kubernetes-int-or-string") else [schema.get("type", "object")]
     is_whole = isinstance(value, float) and value.is_integer() and "integer" in expected
     if not (is_whole or any(type(value) in _TYPES[each] for each in expected)):
-        hint = "; put the value in quotes" if expected == ["string"] and isinstance(value, int | float) else ""
-        yield f"{path}: must be of type {' or '.join(expected)}{hint}"
+        yield f"{path}: must be of type {' or '.join(expected)}{_quoting_hint(expected, value)}"
         return
     yield from (f"{path}: {each}" for each in _check_limits(schema, value))
     if isinstance(value, dict):
-        yield from (f"{_join(path, each)}: is required" for each in schema.get("required", ()) if each not in value)
-        if "properties" in schema and not schema.get("x-kubernetes-preserve-unknown-fields"):
-            yield from (f"{_join(path, each)}: unknown field" for each in value if not _field_schema(schema, each))
+        known = value if _accepts_any_field(schema) else schema["properties"]
+        yield from check_fields(value, known, schema.get("required", ()), path)
     if isinstance(value, list) and schema.get("x-kubernetes-list-type") in ("map", "set"):
         yield from _check_unique(schema, value, path)
+
+
+def _accepts_any_field(schema: Schema) -> bool:
+    is_map = "properties" not in schema or "additionalProperties" in schema
+    return is_map or bool(schema.get("x-kubernetes-preserve-unknown-fields"))
+
+
+def _quoting_hint(expected: Sequence[str], value: object) -> str:
+    if expected == ["string"] and isinstance(value, int | float):
+        return "; put the value in quotes"
+    if isinstance(value, str) and expected[0] in _UNQUOTED and _UNQUOTED[expected[0]].fullmatch(value):
+        return "; remove the quotes"
+    return ""
 
 
 def _check_limits(schema: Schema, value: Any) -> Iterator[str]:
@@ -168,14 +194,16 @@ def _check_limits(schema: Schema, value: Any) -> Iterator[str]:
     if isinstance(value, int) and abs(value) > _MAX_INTEGER:
         yield f"must be at most {_MAX_INTEGER}"
     if value not in schema.get("enum", (value,)):
-        yield f"must be one of {', '.join(map(str, schema['enum']))}"
+        allowed = list(map(str, schema["enum"]))
+        yield f"must be one of {', '.join(allowed)}{suggest(str(value), allowed)}"
     is_number = isinstance(value, int | float)
     for keyword, (holds, message) in _LIMITS.items():
         applies = keyword in schema and is_number == (keyword in ("minimum", "maximum"))
         if applies and not holds(value if is_number else len(value), schema[keyword]):
             yield message.format(schema[keyword])
     if isinstance(value, str) and "pattern" in schema and not _pattern(schema["pattern"]).isinstance_python(value):
-        yield f"must match {schema['pattern']}"
+        hint = "; use uppercase letters" if _pattern(schema["pattern"]).isinstance_python(value.upper()) else ""
+        yield f"must match {schema['pattern']}{hint}"
 
 
 def _check_unique(schema: Schema, items: Sequence[Any], path: str) -> Iterator[str]:

@@ -12,7 +12,7 @@ from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.api.reasons import Reason
 from freehold.base.sql import MASK
 from freehold.kube.objects import Object
-from freehold_cli.plan.manifests import check_crd
+from freehold_cli.plan.manifests import check_manifest
 from freehold_cli.plan.output import PlanAction, PlanEntry
 from freehold_devstack.snowflake.engine.state import StateLine
 from tests.reliability.properties.generators import prerequisites
@@ -92,7 +92,7 @@ class PlannedLifecycle(Lifecycle):
             return await self._env.plan([], prune_selector=f"{_LABEL}=true")
         metadata = {"name": self._key.name, "namespace": self._key.namespace, **metadata}
         manifest = {"kind": self._key.kind, "metadata": metadata, "spec": tree}
-        denial = check_crd(manifest, self._env.get(self._key))
+        denial = check_manifest(manifest, self._env.get(self._key))
         assert denial is None, f"a valid manifest is rejected: {denial}"
         return await self._env.plan([manifest])
 

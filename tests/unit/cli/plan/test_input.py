@@ -15,7 +15,7 @@ from typer.testing import Result
 
 from freehold.catalog import crd_rules
 from freehold_cli import main
-from freehold_cli.manifest_files import build_kustomization, read_path
+from freehold_cli.manifest_files import read_documents
 from freehold_cli.plan import command
 from tests.harness.paths import ROOT
 from tests.unit.cli.cluster import RUNNER
@@ -57,7 +57,7 @@ def test_plain_kustomization_needs_no_program(
 @needs_kubectl
 def test_plain_kustomization_is_built_as_by_kubectl(tmp_path: Path) -> None:
     built = subprocess.run(["kubectl", "kustomize", write(tmp_path, PLAIN)], check=True, capture_output=True)
-    assert [each for _, each in build_kustomization(tmp_path)] == list(yaml.safe_load_all(built.stdout))
+    assert read_documents([], [tmp_path]) == (list(yaml.safe_load_all(built.stdout)), [])
 
 
 @pytest.mark.parametrize(("program", "verb"), [("kustomize", "build"), ("kubectl", "kustomize")])
@@ -118,8 +118,8 @@ def warehouse(fields: str, name: str = "w") -> str:
         ("&a {kind: Database, spec: *a}", "alias contains itself"),
         ("{kind: Database, metadata: {name: 1}}", "metadata.name must be a string"),
         ("{kind: Database, metadata: {name: d, annotations: {a: true}}}", "must be a map of strings"),
-        ("{kind: Database, metadata: {name: d}, spec: []}", "spec: Input should be"),
-        ("{kind: Secret, metadata: {name: s}, stringData: {a: 1}}", "stringData a map of strings"),
+        ("{kind: Database, metadata: {name: d}, spec: []}", "spec: must be of type object"),
+        ("{kind: Secret, metadata: {name: s}, stringData: {a: 1}}", "stringData must be a map of strings"),
         (f"{warehouse('comment: a')}\n---\n{warehouse('comment: b')}", "default/w has two different manifests"),
         (DATABASE.replace("v1alpha1", "v2"), f"is not served; use {API}"),
         (DATABASE.replace("spec:", "data: 1, spec:"), "data: unknown field"),
@@ -173,10 +173,13 @@ def _rules(node: object) -> Iterator[str]:
 
 @pytest.mark.slow
 def test_every_rule_compiles_and_accepts_the_samples() -> None:
-    crds = [each for _, each in read_path(ROOT / "crds", recursive=True)]
+    crds, errors = read_documents([ROOT / "crds"], recursive=True)
+    assert errors == []
     assert [crd_rules.compile_rule(each) for each in set(_rules(crds))]
     kinds = {each["spec"]["names"]["kind"] for each in crds}
-    samples = [each for _, each in read_path(ROOT / "docs/samples") if each["kind"] in kinds]
+    documents, errors = read_documents([ROOT / "docs/samples"])
+    assert errors == []
+    samples = [each for each in documents if each["kind"] in kinds]
     assert [error for each in samples for error in crd_rules.find_violations(each)] == []
 
 
@@ -240,7 +243,7 @@ def test_hidden_subdirectory_is_read_as_by_kubectl(tmp_path: Path) -> None:
 def test_local_config_is_left_out_of_a_kustomization(tmp_path: Path, value: str, count: int) -> None:
     annotated = DATABASE.replace("namespace: old", f"annotations: {{config.kubernetes.io/local-config: '{value}'}}")
     write(tmp_path, {"kustomization.yaml": "resources: [d.yaml]", "d.yaml": annotated})
-    assert len(build_kustomization(tmp_path)) == count
+    assert len(read_documents([], [tmp_path])[0]) == count
 
 
 def test_kustomize_gets_no_snowflake_credentials(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

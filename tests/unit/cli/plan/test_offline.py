@@ -44,6 +44,7 @@ spec: {name: LOADING}
 """
 
 INVALID_TYPE_MANIFEST = """
+apiVersion: snowflake.freehold.dev/v1alpha1
 kind: Table
 metadata: {name: t}
 spec: {databaseName: D, schemaName: S, name: T, columns: [{name: A, type: "NUMBER(9,1"}]}
@@ -93,10 +94,14 @@ def test_plan_includes_post_create_statements(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("text", "message", "exit_code"),
     [
-        ("a: [}", 'manifests.yaml", line 1', 1),
+        ("a: [}", "manifests.yaml:1: invalid YAML", 1),
         ("- a", "expected a manifest, got list", 1),
         ("kind: Database", "Database: metadata.name is required", 1),
-        ("{kind: Database, metadata: {name: d}, spec: {name: D, nme: E}}", "spec.nme: unknown field", 1),
+        (
+            MANIFESTS.replace("name: RAW}", "name: RAW, nme: E}").replace("name: sales}\n---", "name: D}\n---"),
+            "spec.nme: unknown field",
+            1,
+        ),
         (
             INVALID_TYPE_MANIFEST,
             "spec.columns[0].type: invalid data type 'NUMBER(9,1'",
@@ -114,7 +119,9 @@ def test_plan_reports_invalid_file_in_one_line(tmp_path: Path, text: str, messag
 def test_plan_reads_directories_and_reports_empty_input(tmp_path: Path) -> None:
     _write_manifests(tmp_path, MANIFESTS)
     assert 'CREATE SCHEMA "sales"."RAW"' in RUNNER.invoke(app, ["plan", "--offline", "-f", str(tmp_path)]).stdout
-    result = RUNNER.invoke(app, ["plan", "--offline", "-f", _write_manifests(tmp_path, "{kind: ConfigMap}")])
+    result = RUNNER.invoke(
+        app, ["plan", "--offline", "-f", _write_manifests(tmp_path, "{apiVersion: v1, kind: ConfigMap}")]
+    )
     assert result.stderr.startswith("nothing to plan")
 
 

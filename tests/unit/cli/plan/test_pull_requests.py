@@ -133,7 +133,7 @@ def test_stored_resource_is_not_denied_in_favor_of_a_new_one(rig: ReconcilerRig)
 def test_invalid_manifest_is_not_pruned_and_denies_its_dependents(rig: ReconcilerRig) -> None:
     apply(rig, DATABASE)
     entries, _ = plan([manifest("Database", "d", name="D", transient="no"), SCHEMA], "--prune")
-    assert entries["d"]["message"] == "spec.transient: must be of type boolean"
+    assert entries["d"]["message"] == "standard input:6: spec.transient: must be of type boolean"
     assert entries["s"]["message"] == "depends on Database n/d, which is denied"
 
 
@@ -184,7 +184,8 @@ def test_sql_statement_counts_as_a_destructive_change(rig: ReconcilerRig) -> Non
 @pytest.mark.usefixtures("rig")
 def test_progress_is_logged_without_a_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(session, "_LOG_INTERVAL_SECONDS", 0)
-    result = RUNNER.invoke(app, ["plan", "-f", "-", "-n", "n"], input=yaml.safe_dump(DATABASE))
+    text = yaml.safe_dump({"apiVersion": "snowflake.freehold.dev/v1alpha1", **DATABASE})
+    result = RUNNER.invoke(app, ["plan", "-f", "-", "-n", "n"], input=text)
     assert result.stderr == "planning resources: 1 of 1\n"
 
 

@@ -1,12 +1,14 @@
 """Validation of privileges against object types.
 
-Snowflake adds privileges often, so an unknown privilege is accepted. A known privilege is accepted only on the types
-that support it. Sources: "Access control privileges" and "GRANT <privileges>" in the Snowflake SQL reference.
+Snowflake adds privileges often, so an unknown privilege is accepted, unless it is a known one with a typing error. A
+known privilege is accepted only on the types that support it. Sources: "Access control privileges" and
+"GRANT <privileges>" in the Snowflake SQL reference.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from functools import cache
 
 from freehold.snowflake.sql.securables import SECURABLES
 
@@ -93,6 +95,8 @@ def check_privilege(privilege: str, object_type: str) -> None:
     grantable = _PRIVILEGES_BY_TYPE.get(securable)
     if grantable is None or normalized in _ALL_SPELLINGS or normalized in grantable:
         return
+    if intended := _find_intended(normalized, securable):
+        raise InvalidPrivilege(f"unknown privilege {normalized} on {securable}; did you mean {intended}?")
     if normalized.startswith("CREATE "):
         _check_container(normalized, securable)
     elif normalized in _KNOWN_PRIVILEGES:
@@ -117,6 +121,27 @@ def single_privilege_error(privilege: str, securable: str, count: int) -> str:
     except InvalidPrivilege as error:
         return str(error)
     return ""
+
+
+def _find_intended(privilege: str, securable: str) -> str:
+    """Return the privilege on a type that differs from an unknown one by a single character, or ""."""
+    if privilege in _KNOWN_PRIVILEGES or privilege in _CONTAINER_BY_CREATE_PRIVILEGE:
+        return ""
+    # A lookup keeps the work linear in the size of a spec, unlike a comparison with each known privilege.
+    known = _privileges_by_spelling(securable)
+    return next((known[each] for each in _spellings(privilege) if each in known), "")
+
+
+@cache
+def _privileges_by_spelling(securable: str) -> Mapping[str, str]:
+    creates = (each for each, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
+    privileges = sorted({*(_PRIVILEGES_BY_TYPE[securable] or ()), *creates})
+    return {spelling: each for each in privileges for spelling in _spellings(each)}
+
+
+def _spellings(word: str) -> list[str]:
+    """Return a word, and each form of it that lacks one character."""
+    return [word, *(word[:index] + word[index + 1 :] for index in range(len(word)))]
 
 
 def _check_container(privilege: str, securable: str) -> None:

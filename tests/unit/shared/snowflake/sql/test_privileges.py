@@ -47,6 +47,20 @@ def test_error_for_create_privilege_names_correct_container() -> None:
         check_privilege("CREATE DATABASE", "SCHEMA")
 
 
+@pytest.mark.parametrize(
+    ("privilege", "object_type", "intended"),
+    [
+        ("SELCT", "TABLE", "SELECT"),
+        ("USGAE", "WAREHOUSE", "USAGE"),
+        ("CREATE TABLES", "SCHEMA", "CREATE TABLE"),
+        ("MANAGE_GRANTS", "ACCOUNT", "MANAGE GRANTS"),
+    ],
+)
+def test_privilege_with_a_typing_error_is_rejected(privilege: str, object_type: str, intended: str) -> None:
+    with pytest.raises(InvalidPrivilege, match=rf"unknown privilege {privilege} .*; did you mean {intended}\?"):
+        check_privilege(privilege, object_type)
+
+
 def test_only_unknown_privileges_produce_warning() -> None:
     assert "TELEPORT on TABLE" in privilege_warnings("teleport", "table")[0]
     assert not any(privilege_warnings(privilege, "SCHEMA") for privilege in ("USAGE", "CREATE SPACESHIP", "ALL"))

@@ -15,6 +15,7 @@ from freehold.base.identifiers import (
     split_in_schema,
 )
 from freehold.base.identity import namespace_class_of
+from freehold.base.text import suggest
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, errors_at, parse_object_name
 from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._fields import PrivilegesSpec
@@ -126,7 +127,7 @@ def _validate(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
             supported = " and ".join(_SHAREABLE_PRIVILEGES[object_type])
             yield (
                 f"spec.privileges[{index}]: {privilege} on a {object_type.lower()} cannot be granted to a share; "
-                f"supported: {supported}"
+                f"supported: {supported}{suggest(privilege, _SHAREABLE_PRIVILEGES[object_type])}"
             )
 
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import json
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import islice
 from operator import attrgetter
 from typing import Annotated, Any, Literal
@@ -67,6 +67,7 @@ LIST_BY_TYPE = {"WAREHOUSE": "warehouses", "DATABASE": "databases", "SCHEMA": "s
 """The types that have a list of their own in the spec. All others are in `objects`."""
 _FORMS = ("NAME", "DATABASE.SCHEMA", "DATABASE.SCHEMA.NAME")
 _MAX_WILDCARDS = 2
+_MAX_ERRORS = 20
 _UNRESOLVED = ""
 """Takes the place of each name part of a referenced role while a spec is validated."""
 
@@ -180,7 +181,8 @@ def entries_of(spec: RoleAccessSpec, role: Parts) -> dict[Entry, str]:
         InvalidName: An entry is invalid. The message names the field.
     """
     entries, patterns = dict[Entry, str](), Counter[Parts]()
-    for path, entry in _iter_entries(spec, role):
+    for path, parse in _entry_parsers(spec, role):
+        entry = parse()
         if entries.setdefault(entry, path) != path:
             raise InvalidName(f"spec.{path}: the entry duplicates spec.{entries[entry]}; remove it")
         if len(entries) > MAX_ENTRIES:
@@ -193,18 +195,23 @@ def entries_of(spec: RoleAccessSpec, role: Parts) -> dict[Entry, str]:
     return entries
 
 
-def _iter_entries(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Entry]]:
+def _entry_parsers(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Callable[[], Entry]]]:
+    """Yield the field path of each entry, and a function that returns the entry or raises InvalidName."""
     members = spec.members or Members()
     lists = (("memberOf", spec.member_of), ("members.users", members.users), ("members.roles", members.roles))
     for field, names in lists:
         for index, text in enumerate(names or ()):
-            with errors_at(path := f"{field}[{index}]"):
-                entry = _membership(field, text, role)
-            yield path, entry
+            path = f"{field}[{index}]"
+            yield path, partial(_membership_at, path, field, text, role)
     for object_type, field in (*LIST_BY_TYPE.items(), ("", "objects")):
         for index, item in enumerate(getattr(spec, field) or ()):
             path = f"{field}[{index}]"
-            yield path, _access(object_type or item.type, item, role, path)
+            yield path, partial(_access, object_type or item.type, item, role, path)
+
+
+def _membership_at(path: str, field: str, text: str, role: Parts) -> Entry:
+    with errors_at(path):
+        return _membership(field, text, role)
 
 
 def _membership(field: str, text: str, role: Parts) -> Entry:
@@ -313,12 +320,24 @@ def _bindings(spec: RoleAccessSpec, namespace: str, kinds: Mapping[str, Kind]) -
 
 
 def _validate(spec: RoleAccessSpec) -> Iterator[str]:
+    role: Parts = (_UNRESOLVED,) * (2 if spec.database_role_ref else 1)
     try:
-        unresolved = (_UNRESOLVED,) * (2 if spec.database_role_ref else 1)
-        named = split_exact(spec.database_role) if spec.database_role else spec.role_name and (spec.role_name,)
-        entries_of(spec, named or unresolved)
+        if spec.database_role:
+            role = split_exact(spec.database_role)
+        elif spec.role_name:
+            role = (spec.role_name,)
+        entries_of(spec, role)
     except InvalidName as error:
-        yield str(error)
+        yield from dict.fromkeys((str(error), *islice(_entry_errors(spec, role), _MAX_ERRORS)))
+
+
+def _entry_errors(spec: RoleAccessSpec, role: Parts) -> Iterator[str]:
+    """Yield the first error of each invalid entry."""
+    for _, parse in islice(_entry_parsers(spec, role), MAX_ENTRIES):
+        try:
+            parse()
+        except InvalidName as error:
+            yield str(error)
 
 
 def _warnings(spec: RoleAccessSpec) -> Iterator[str]:

@@ -1,0 +1,197 @@
+"""The file and line of a manifest's fields, for error messages.
+
+A manifest remembers only the text of its YAML document. That text is parsed again when a line is needed.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+import yaml
+from yaml.constructor import SafeConstructor
+
+FieldPath = tuple[str | int, ...]
+"""The keys and list indexes that lead to a value."""
+
+_PATH_START = re.compile(r"(?<![\w./-])(?:spec|metadata)[.:]")
+_INDEX = re.compile(r"\[(\d+)\]|\.(\d+)\b")
+_END_OF_KEY = re.compile(r"[^\w-]|$")
+_NAME_PATTERNS = (
+    re.compile(r'"[^"]+"(?:\."[^"]+")*'),
+    re.compile(r"(?<!\w)'[^']+'"),
+    re.compile(r"(?<=\w/)[\w.-]*\w"),
+    re.compile(r"\b[A-Z][A-Z\d_$.]*[A-Z\d_$]\b"),
+)
+"""The forms of a name in a message, the most reliable first: quoted, after its namespace, or in uppercase."""
+
+
+class LocatedError(NamedTuple):
+    """An error and its `FILE:LINE`, which is empty if unknown."""
+
+    location: str
+    message: str
+
+    def __str__(self) -> str:
+        return f"{self.location}: {self.message}" if self.location else self.message
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """The place of a value in a YAML file.
+
+    Attributes:
+        first_line: Number of the line of the file at which `text` starts.
+        text: The part of the file that has the value.
+        path: The index of a document in `text`, then the path of the value in that document.
+        inputs: For the output of kustomize, returns the manifests of a kind that kustomize has read.
+    """
+
+    file: str
+    first_line: int
+    text: bytes = field(repr=False)
+    path: FieldPath = ()
+    inputs: Callable[[str], Iterable[Manifest]] | None = None
+
+    def child(self, *steps: str | int) -> Source:
+        """Return the place of a value inside this one."""
+        return replace(self, path=(*self.path, *steps))
+
+    def location(self, *steps: str | int) -> str:
+        """Return `FILE:LINE` of a field of the value. A field that is not in the file gets the line of its parent."""
+        node: yaml.Node = _compose(self.text)
+        line = 0
+        for step in (*self.path, *steps):
+            if (found := _find_child(node, step)) is None:
+                break
+            start, node = found
+            line = start.start_mark.line
+        return f"{self.file}:{self.first_line + line}"
+
+
+class Manifest(dict[str, Any]):
+    """An object that was read from a file. It equals a plain dict, and a copy such as `{**manifest}` has no source."""
+
+    __slots__ = ("source",)
+
+    def __init__(self, fields: Mapping[str, Any], source: Source) -> None:
+        super().__init__(fields)
+        self.source = source
+
+
+def locate(manifest: Mapping[str, Any], message: str = "") -> str:
+    """Return `FILE:LINE` of the field that a message is about, or "" if the manifest was not read from a file.
+
+    The message may be or contain a field path, such as `spec.columns[2].type`. Without one, the field is the first in
+    the spec whose value the message names. If there is none, the line is the first of the manifest.
+    """
+    if not isinstance(manifest, Manifest):
+        return ""
+    path = _parse_path(manifest, message)
+    if not path and (found := _PATH_START.search(message)):
+        path = _parse_path(manifest, message[found.start() :])
+    path = path or _find_named_value(manifest, message)
+    return _original(manifest, path).source.location(*path)
+
+
+def locate_errors(manifest: Mapping[str, Any], messages: Iterable[str]) -> list[LocatedError]:
+    """Return each message with the location of its field."""
+    return [LocatedError(locate(manifest, each), each) for each in messages]
+
+
+def _parse_path(manifest: Manifest, text: str) -> FieldPath:
+    """Return the part of the field path at the start of a text that exists in the manifest."""
+    path: list[str | int] = []
+    value: Any = manifest
+    rest = f".{text}"
+    while True:
+        if isinstance(value, list) and (index := _INDEX.match(rest)) and int(index[1] or index[2]) < len(value):
+            path.append(int(index[1] or index[2]))
+            rest = rest[index.end() :]
+        elif isinstance(value, dict) and (key := _leading_key(value, rest)):
+            path.append(key)
+            rest = rest[len(key) + 1 :]
+        else:
+            break
+        value = value[path[-1]]
+    # A sentence may start with a word that is also a key, such as "kind".
+    return () if len(path) == 1 and rest.startswith(" ") else tuple(path)
+
+
+def _leading_key(mapping: Mapping[str, Any], text: str) -> str:
+    """Return the longest key that follows the dot at the start of a text, or "". A key may contain dots."""
+    keys = (each for each in mapping if text.startswith(f".{each}") and _END_OF_KEY.match(text, len(each) + 1))
+    return max(keys, key=len, default="")
+
+
+def _find_named_value(manifest: Manifest, message: str) -> FieldPath:
+    """Return the path of the first string of the spec that a message names, or ()."""
+    names = [each.strip("'").replace('"', "") for pattern in _NAME_PATTERNS for each in pattern.findall(message)]
+    if not names:
+        return ()
+    paths: dict[str, FieldPath] = {}
+    for path, value in _strings(manifest.get("spec"), ("spec",)):
+        paths.setdefault(value.replace('"', ""), path)
+    for name in names:
+        # A spec may have the parts of a qualified name in separate fields.
+        if found := paths.get(name) or paths.get(name.rpartition(".")[2]):
+            return found
+    return ()
+
+
+def _strings(value: object, path: FieldPath) -> Iterator[tuple[FieldPath, str]]:
+    if isinstance(value, str):
+        yield path, value
+    elif isinstance(value, dict):
+        for key, each in value.items():
+            yield from _strings(each, (*path, key))
+    elif isinstance(value, list):
+        for index, each in enumerate(value):
+            yield from _strings(each, (*path, index))
+
+
+def _original(manifest: Manifest, path: FieldPath) -> Manifest:
+    """Return the input of kustomize that a field comes from, or the manifest itself if that is not certain."""
+    if manifest.source.inputs is None:
+        return manifest
+    name = str(_value_at(manifest, ("metadata", "name")))
+    of_kind = manifest.source.inputs(str(manifest.get("kind")))
+    inputs = [(each, str(_value_at(each, ("metadata", "name")))) for each in of_kind]
+    # A kustomization may add a prefix or a suffix to the name.
+    named = [each for each, own in inputs if own == name] or [each for each, own in inputs if own in name]
+    value = _value_at(manifest, path)
+    if isinstance(value, dict | list):
+        origins = [each for each in named if _value_at(each, path) is not None]
+    else:
+        origins = [each for each in named if _value_at(each, path) == value]
+    return origins[0] if len(origins) == 1 else manifest
+
+
+def _value_at(value: Any, path: FieldPath) -> object:
+    """Return the value at a path, or None."""
+    try:
+        for step in path:
+            value = value[step]
+    except (LookupError, TypeError):
+        return None
+    return value
+
+
+@lru_cache(maxsize=8)
+def _compose(text: bytes) -> yaml.SequenceNode:
+    """Return the nodes of the documents in a text, which must be valid YAML."""
+    return yaml.SequenceNode("", list(yaml.compose_all(text, yaml.CSafeLoader)))
+
+
+def _find_child(node: yaml.Node, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:
+    """Return the node at which an item or a field starts, and the node of its value."""
+    if isinstance(node, yaml.SequenceNode) and isinstance(step, int) and step < len(node.value):
+        return node.value[step], node.value[step]
+    if not isinstance(node, yaml.MappingNode):
+        return None
+    # This resolves merge keys. As in the parsed value, the last of two equal keys counts.
+    SafeConstructor().flatten_mapping(node)
+    return next(((key, value) for key, value in reversed(node.value) if key.value == step), None)

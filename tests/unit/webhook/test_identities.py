@@ -159,9 +159,9 @@ async def test_unsafe_sql_in_strings_and_comments_is_allowed(
 
 async def test_unknown_privilege_warns(env: IdentityEnv) -> None:
     reference = {"name": "s", "namespace": "platform"}
-    result = await env.apply(GRANT, "a", privileges=["SELEKT"], schemaRef=reference, tableName="T", roleName="R")
+    result = await env.apply(GRANT, "a", privileges=["TELEPORT"], schemaRef=reference, tableName="T", roleName="R")
     assert result.outcome is Outcome.ALLOWED
-    assert any("SELEKT on TABLE" in warning for warning in result.warnings)
+    assert any("TELEPORT on TABLE" in warning for warning in result.warnings)
 
 
 @pytest.mark.parametrize("dry_run", [False, True])

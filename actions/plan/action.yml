@@ -1,0 +1,60 @@
+# The guide is docs/guides/plan.md. Values reach the scripts only as environment variables. The option -I keeps Python from
+# importing files of the pull request.
+name: Freehold plan
+description: Show the plan of a pull request in one comment, and fail if it is denied or needs more approvals.
+
+inputs:
+  path:
+    description: File, directory or kustomization with the manifests, relative to the root of the repository.
+    required: true
+  recursive:
+    description: Whether to read subdirectories, `true` or `false`.
+    default: "true"
+  fail-on:
+    description: Categories of changes that fail the job, separated by commas, such as `gains-access,drops-data`.
+    default: ""
+  approvals:
+    description: Number of approvals of the latest commit with which `fail-on` passes. With 0, it never passes.
+    default: "0"
+  arguments:
+    description: Further arguments of `freehold plan`, such as `--connection prod`. Quotes group words, and nothing is expanded.
+    default: ""
+
+outputs:
+  changes:
+    description: "`false` for the exit code 0, `true` for 2 and 3, and empty for 1."
+    value: ${{ steps.report.outputs.changes }}
+  exit-code:
+    description: 0 for no changes, 1 for a denial or an error, 2 for changes, and 3 if `fail-on` applies.
+    value: ${{ steps.report.outputs.exit-code }}
+
+runs:
+  using: composite
+  steps:
+    - name: Install Freehold
+      shell: bash
+      run: sh "$GITHUB_ACTION_PATH/install.sh" "$RUNNER_TEMP/freehold"
+
+    # This step reads the files of the pull request, so it gets no token.
+    - name: Plan
+      id: plan
+      shell: bash
+      run: python3 -I "$GITHUB_ACTION_PATH/plan.py" "$RUNNER_TEMP/freehold/bin/freehold"
+      env:
+        PLAN_PATH: ${{ inputs.path }}
+        PLAN_RECURSIVE: ${{ inputs.recursive }}
+        PLAN_FAIL_ON: ${{ inputs.fail-on }}
+        PLAN_ARGUMENTS: ${{ inputs.arguments }}
+
+    # It also runs after a failure, so that the comment does not keep the plan of an earlier commit.
+    - name: Report
+      id: report
+      if: ${{ !cancelled() }}
+      shell: bash
+      run: python3 -I "$GITHUB_ACTION_PATH/report.py"
+      env:
+        GITHUB_TOKEN: ${{ github.token }}
+        PLAN_PATH: ${{ inputs.path }}
+        PLAN_APPROVALS: ${{ inputs.approvals }}
+        PLAN_FILE: ${{ steps.plan.outputs.file }}
+        PLAN_EXIT_CODE: ${{ steps.plan.outputs.exit-code }}

@@ -1,0 +1,100 @@
+"""`plan.py PROGRAM`: run `freehold plan` for the merge commit of a pull request, with its target branch as the base.
+
+The outputs of the step are `file`, which has the plan in Markdown, and `exit-code`. It fails only if no plan can run.
+"""
+
+import json
+import os
+import secrets
+import shlex
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+
+def main(program: str) -> None:
+    """Run the plan in the current folder, and set the outputs."""
+    options = _options()
+    folder = Path(tempfile.mkdtemp(dir=os.environ["RUNNER_TEMP"]))
+    _check_out(_base_commit(), folder / "base", index=folder / "index")
+    head, base = _manifests(Path(os.environ["PLAN_PATH"]), folder)
+    command = [program, "plan", f"--filename={head}", f"--base={base}", *options, "--output=markdown"]
+
+    # Messages quote the manifests. The runner must not take such a line for a workflow command.
+    token = secrets.token_hex()
+    print(f"::stop-commands::{token}", flush=True)
+    with (folder / "plan.md").open("wb") as file:
+        code = subprocess.run(command, stdout=file, stderr=sys.stdout, check=False).returncode
+    print(f"\n::{token}::")
+
+    with Path(os.environ["GITHUB_OUTPUT"]).open("a") as outputs:
+        outputs.write(f"file={folder / 'plan.md'}\nexit-code={code}\n")
+
+
+def _options() -> list[str]:
+    try:
+        options = shlex.split(os.environ["PLAN_ARGUMENTS"])
+    except ValueError as error:
+        raise _error(f"arguments is invalid: {error}") from error
+    recursive = os.environ["PLAN_RECURSIVE"]
+    if recursive not in ("true", "false"):
+        raise _error(f"recursive is {recursive!r}; use true or false")
+    if recursive == "true":
+        options.append("--recursive")
+    if categories := os.environ["PLAN_FAIL_ON"].replace(",", " ").split():
+        options.append(f"--fail-on={','.join(categories)}")
+    return options
+
+
+def _base_commit() -> str:
+    """Return the commit of the target branch that the pull request was merged into. The event's can be older."""
+    event = json.loads(Path(os.environ["GITHUB_EVENT_PATH"]).read_bytes())
+    if "pull_request" not in event:
+        raise _error("the event has no pull request; run this action on pull_request")
+    # With any other commit, the plan would miss changes, or show the target branch's later changes in reverse.
+    parents = _git("show", "--no-patch", "--format=%P", "HEAD").split()
+    if parents[1:] != [event["pull_request"]["head"]["sha"]]:
+        raise _error(
+            "the merge commit of the pull request and its parents are not checked out; "
+            "run on pull_request, and use actions/checkout with fetch-depth: 2 and without ref"
+        )
+    return parents[0]
+
+
+def _check_out(commit: str, folder: Path, *, index: Path) -> None:
+    """Write all files of a commit, because a kustomization can refer to any. `git archive` may omit some."""
+    _git("read-tree", commit, GIT_INDEX_FILE=str(index))
+    _git("checkout-index", "--all", f"--prefix={folder}/", GIT_INDEX_FILE=str(index))
+
+
+def _manifests(path: Path, folder: Path) -> tuple[Path, Path]:
+    """Return the manifests of the pull request and of the base. A side that lacks `path` gets an empty directory."""
+    if path.is_absolute() or not path.resolve().is_relative_to(Path.cwd()):
+        raise _error(f"path {str(path)!r} is not a relative path inside the repository; correct it")
+    head, base, empty = path, folder / "base" / path, folder / "empty"
+    if not head.exists() and not base.exists():
+        raise _error(f"path {str(path)!r} is neither in the pull request nor in its target branch; correct it")
+    empty.mkdir()
+    if not head.exists():
+        return empty, base
+    if not base.exists():
+        return head, empty
+    return head, base
+
+
+def _git(*arguments: str, **variables: str) -> str:
+    result = subprocess.run(
+        ["git", *arguments], env=os.environ | variables, capture_output=True, text=True, check=False
+    )
+    if result.returncode:
+        raise _error(f"git {arguments[0]} failed: {result.stderr.strip()!r}; run actions/checkout first, without path")
+    return result.stdout
+
+
+def _error(message: str) -> SystemExit:
+    return SystemExit(f"::error::{message}")
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])

@@ -1,0 +1,167 @@
+"""Write a plan to the job summary and to one comment of the pull request, then pass or fail the job.
+
+It uses only the standard library, because it also runs if the installation has failed.
+"""
+
+import hashlib
+import json
+import os
+from collections.abc import Iterator
+from dataclasses import dataclass
+from http import HTTPStatus
+from itertools import count
+from pathlib import Path, PurePosixPath
+from typing import Any
+from urllib.error import HTTPError
+from urllib.request import Request, urlopen
+
+NO_CHANGES, FAILED, CHANGES, FAIL_ON = "0", "1", "2", "3"
+"""The exit codes of `freehold plan`."""
+
+_HAS_CHANGES = {NO_CHANGES: "false", FAILED: "", CHANGES: "true", FAIL_ON: "true"}
+_AUTHOR = "github-actions[bot]"
+_PAGE_SIZE = 100
+_TIMEOUT_SECONDS = 30
+_SHOWN_PATH = 80
+"""Characters of the path in the comment. The plan leaves about 500 characters of GitHub's limit for all other text."""
+
+
+@dataclass(frozen=True)
+class PullRequest:
+    """The pull request of this run. `commit` is the head that was planned."""
+
+    number: int
+    commit: str
+
+
+def main() -> None:
+    """Report the plan. Exit with 1 if it has failed or lacks approvals."""
+    event = json.loads(Path(os.environ["GITHUB_EVENT_PATH"]).read_bytes())
+    if "pull_request" not in event:
+        raise SystemExit(1)  # The plan step has said why.
+    pull = PullRequest(event["pull_request"]["number"], event["pull_request"]["head"]["sha"])
+    plan, code = _read_plan()
+    _append("GITHUB_OUTPUT", f"exit-code={code}\nchanges={_HAS_CHANGES[code]}\n")
+
+    failure = _failure(code, pull)
+    path = str(PurePosixPath(os.environ["PLAN_PATH"]))
+    text = _format(path, plan, failure, pull)
+    _append("GITHUB_STEP_SUMMARY", text)
+    try:
+        _write_comment(pull, path, text)
+    except HTTPError as error:
+        if error.code != HTTPStatus.FORBIDDEN:
+            raise
+        print("::warning::The plan is only in the job summary. A comment needs pull-requests: write, which forks lack.")
+    if failure:
+        raise SystemExit(f"::error::{failure}")
+
+
+def _read_plan() -> tuple[str, str]:
+    """Return the Markdown and the exit code. A crash and a plan without output count as FAILED."""
+    file, code = os.environ["PLAN_FILE"], os.environ["PLAN_EXIT_CODE"]
+    if not file or code not in _HAS_CHANGES:
+        return "", FAILED
+    plan = Path(file).read_text(encoding="utf-8").strip()
+    if not plan:
+        return "", FAILED
+    return plan, code
+
+
+def _failure(code: str, pull: PullRequest) -> str | None:
+    """Return the reason why the job fails, or None if it passes."""
+    required = os.environ["PLAN_APPROVALS"]
+    if not required.isdecimal():
+        return f"The input approvals is {required[:20]!r}; use a whole number."
+    if code == FAILED:
+        # Error messages stay in the log, where GitHub masks secrets. It does not mask them in a comment.
+        return "The plan has failed or denies a change. See the log of the job."
+    if code != FAIL_ON:
+        return None
+    if int(required) == 0:
+        return "The plan has changes that fail-on lists, or cannot rule them out."
+    try:
+        given = _count_approvals(pull)
+    except OSError as error:
+        print(f"The approvals cannot be read: {error}")
+        return "The plan needs approvals, which cannot be read. See the log of the job."
+    if given < int(required):
+        return f"The plan needs approvals of this commit, and has {given} of {required}. Then run the job again."
+    return None
+
+
+def _count_approvals(pull: PullRequest) -> int:
+    """Return the number of people with write access whose latest review approves the planned commit.
+
+    GitHub lists reviews in chronological order, and does not let the author approve.
+    """
+    latest = {}
+    for review in _list(f"pulls/{pull.number}/reviews"):
+        # The user of a deleted account is null.
+        if review["user"] and review["user"]["type"] == "User" and review["state"] not in ("COMMENTED", "PENDING"):
+            latest[review["user"]["login"]] = (review["state"], review["commit_id"])
+    approvers = [login for login, review in latest.items() if review == ("APPROVED", pull.commit)]
+    permissions = [_request("GET", f"collaborators/{each}/permission")["permission"] for each in approvers]
+    return sum(each in ("admin", "write") for each in permissions)
+
+
+def _format(path: str, plan: str, failure: str | None, pull: PullRequest) -> str:
+    run = "{GITHUB_SERVER_URL}/{GITHUB_REPOSITORY}/actions/runs/{GITHUB_RUN_ID}".format_map(os.environ)
+    shown = " ".join(path[-_SHOWN_PATH:].replace("`", "'").split())
+    parts = [f"`{shown}` at {pull.commit[:12]} ([log]({run}))"]
+    if failure:
+        parts.append(f"**{failure}**")
+    if plan:
+        parts.append(plan)
+    return "\n\n".join(parts) + "\n"
+
+
+def _write_comment(pull: PullRequest, path: str, text: str) -> None:
+    """Create or update the comment for `path`, unless the pull request has a newer commit."""
+    if _request("GET", f"pulls/{pull.number}")["head"]["sha"] != pull.commit:
+        print("The comment is not changed, because the pull request has a newer commit.")
+        return
+    marker = f"<!-- freehold plan {hashlib.sha256(path.encode()).hexdigest()[:16]} -->"
+    body = f"{marker}\n{text}"
+    for comment in _list(f"issues/{pull.number}/comments"):
+        # Anyone can post the marker, and could then edit the plan in their own comment.
+        if comment["user"] and comment["user"]["login"] == _AUTHOR and comment["body"].startswith(marker):
+            if comment["body"] != body:
+                _request("PATCH", f"issues/comments/{comment['id']}", {"body": body})
+            return
+    _request("POST", f"issues/{pull.number}/comments", {"body": body})
+
+
+def _list(path: str) -> Iterator[Any]:
+    for page in count(1):
+        items = _request("GET", f"{path}?per_page={_PAGE_SIZE}&page={page}")
+        yield from items
+        if len(items) < _PAGE_SIZE:
+            return
+
+
+def _request(method: str, path: str, body: dict[str, str] | None = None) -> Any:
+    """Send a request for a path below this repository in GitHub's REST API. Raise OSError if it fails."""
+    url = f"{os.environ['GITHUB_API_URL']}/repos/{os.environ['GITHUB_REPOSITORY']}/{path}"
+    headers = {
+        "Accept": "application/vnd.github+json",
+        "Authorization": f"Bearer {os.environ['GITHUB_TOKEN']}",
+        "Content-Type": "application/json",
+    }
+    request = Request(url, method=method, headers=headers)  # noqa: S310  # The runner sets the URL.
+    if body is not None:
+        request.data = json.dumps(body).encode()
+    with urlopen(request, timeout=_TIMEOUT_SECONDS) as response:  # noqa: S310
+        return json.load(response)
+
+
+def _append(variable: str, text: str) -> None:
+    with Path(os.environ[variable]).open("a", encoding="utf-8") as file:
+        file.write(text)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except OSError as error:
+        raise SystemExit(f"::error::The plan could not be reported: {error}. Run the job again.") from error

@@ -1,0 +1,60 @@
+"""Static checks of the plan action and of the workflow in its guide."""
+
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import yaml
+
+from freehold_devstack.build import conda
+from tests.harness.doc_examples import code_blocks
+from tests.harness.paths import ROOT
+from tests.integration.action.github import ACTION, FOLDER
+
+GUIDE = ROOT / "docs/guides/plan.md"
+
+
+def actionlint(folder: Path, workflow: str) -> str:
+    """Return the findings for a workflow in a repository that has the action. actionlint checks only local actions."""
+    shutil.copytree(FOLDER, folder / "actions/plan", dirs_exist_ok=True)
+    for each in (".git", ".github/workflows"):
+        (folder / each).mkdir(parents=True, exist_ok=True)
+    (folder / ".github/workflows/plan.yaml").write_text(workflow)
+    programs = conda.ACTIONLINT.ensure() / "bin"
+    command = (f"{programs}/actionlint", f"-shellcheck={programs}/shellcheck")
+    result = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    return result.stdout + result.stderr
+
+
+def test_actionlint_accepts_workflow_of_guide(tmp_path: Path) -> None:
+    (example,) = (each for each in code_blocks(GUIDE, "yaml") if "actions/plan@" in each)
+    workflow = re.sub(r"\S+/actions/plan@\S+", "./actions/plan", example)
+    assert actionlint(tmp_path, workflow) == ""
+    assert 'input "folder" is not defined' in actionlint(tmp_path, workflow.replace(" path:", " folder:"))
+
+
+def test_actionlint_accepts_steps_of_action(tmp_path: Path) -> None:
+    """actionlint does not read the steps of an action, so they become a reusable workflow."""
+    outputs = {name: each["value"] for name, each in ACTION["outputs"].items()}
+    workflow = {
+        "on": {"workflow_call": {"inputs": {name: {"type": "string"} for name in ACTION["inputs"]}}},
+        "jobs": {"plan": {"runs-on": "ubuntu-24.04", "outputs": outputs, "steps": ACTION["runs"]["steps"]}},
+    }
+    assert actionlint(tmp_path, yaml.safe_dump(workflow)) == ""
+
+
+def test_shellcheck_accepts_scripts() -> None:
+    subprocess.run((conda.ACTIONLINT.ensure() / "bin/shellcheck", *FOLDER.glob("*.sh")), check=True)
+
+
+def test_no_expression_is_pasted_into_script() -> None:
+    assert not [each for each in ACTION["runs"]["steps"] if "${{" in each["run"]]
+
+
+def test_only_report_gets_token() -> None:
+    assert [each["name"] for each in ACTION["runs"]["steps"] if "github.token" in str(each)] == ["Report"]
+
+
+def test_guide_names_every_input_and_output() -> None:
+    assert {*ACTION["inputs"], *ACTION["outputs"]} <= set(re.findall(r"`([a-z-]+)`", GUIDE.read_text()))

@@ -96,7 +96,6 @@ spec:
                   proof:
                     properties:
                       createdOn: {format: date-time, type: string}
-                      forceNew: {type: string}
                       origin:
                         enum: [created, adopted]
                         type: string
@@ -207,7 +206,6 @@ spec:
                   proof:
                     properties:
                       createdOn: {format: date-time, type: string}
-                      forceNew: {type: string}
                       origin:
                         enum: [created, adopted]
                         type: string
@@ -296,7 +294,6 @@ spec:
                     type: object
                   proof:
                     properties:
-                      forceNew: {type: string}
                       origin:
                         enum: [created, adopted]
                         type: string

@@ -9,9 +9,11 @@ from pathlib import Path
 from typing import Any
 
 from freehold.api.reasons import Blocked
+from freehold.claims.confirmation import Token, Tokens
 from freehold.claims.model import Account, ClaimedIdentity, ClaimSpec, CreateAttempt, Holder, ObjectProof
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.state import (
@@ -80,17 +82,16 @@ OBSERVED_STATES: Mapping[str, ObservedState | None] = {
 """Observed states, by row label."""
 
 _Overrides = Mapping[str, Any]
-"""Overrides for the attributes of a reconcile input. The `spec` key extends the spec."""
+"""Overrides for the attributes of a reconcile input. The `spec` key extends the spec, and `confirmed` adds a token."""
 
-SPEC_HASH = "hash"
 _POLICIES = "management_policies"
-_CHANGED = {"changed": frozenset({"comment", "transient", "warehouseType"}), "spec_hash": SPEC_HASH}
+_CHANGED = {"changed": frozenset({"comment", "transient", "warehouseType"})}
 _HOLDER = Holder(group="snowflake.freehold.dev", kind="Database", namespace="n", name="y", uid="u")
 
 RECONCILE_CASES: Mapping[str, _Overrides] = {
     "defaults": {},
     "spec changed": _CHANGED,
-    "spec changed, `force-new`": {**_CHANGED, "force_new_hash": SPEC_HASH},
+    "spec changed, `confirm`": {**_CHANGED, "confirmed": True},
     "`adoptionPolicy: adopt`": {"spec": {_POLICIES: {"adoption_policy": "adopt"}}},
     "`driftPolicy: detect-only`": {"spec": {_POLICIES: {"drift_policy": "detect-only"}}},
     "`missingPolicy: Recreate`": {"spec": {_POLICIES: {"missing_policy": "Recreate"}}},
@@ -118,13 +119,17 @@ def build_input(kind: str, claim: Mapping[str, Any], overrides: _Overrides) -> R
     spec = declaration.spec.model_validate({"name": "X", "comment": "c", **immutable, **overrides.get("spec", {})})
     account = Account(key="R.A", name="O.A")
     identity = ClaimedIdentity(account=account, namespace_class=declaration.object_class, fqn='"X"')
+    now, token = CREATED_ON + timedelta(hours=1), None
+    if overrides.get("confirmed"):
+        token = Token(now, hashes.all_recreation_hashes(declaration, spec))
     return ReconcileInput(
         kind=declaration,
         spec=spec,
         target=declaration.target(("X",)),
         claim=ClaimSpec(identity=identity, holder=_HOLDER).with_lifecycle(**claim),
         role="R",
-        **{key: value for key, value in overrides.items() if key != "spec"},
+        tokens=Tokens(now, token),
+        **{key: value for key, value in overrides.items() if key not in ("spec", "confirmed")},
     )
 
 

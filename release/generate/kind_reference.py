@@ -12,7 +12,7 @@ from inspect import cleandoc
 from types import MappingProxyType
 from typing import Any
 
-from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM
 from freehold.api.resource import Resource
 from freehold.catalog.crd import build_crd, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
@@ -160,7 +160,7 @@ _PRIVILEGES_PREFACE = (
 
 def _cost_lines(kind: Kind) -> Iterator[str]:
     if names := [f"`{name}`" for name, prop in _field_properties(kind.fields) if prop.cost]:
-        link = f"[`{CONFIRM_CHANGE}`](../../guides/confirming-changes.md#costly-changes)"
+        link = f"[`{CONFIRM}`](../../guides/confirming-changes.md#costly-changes)"
         yield from (f"These fields can require {link}: {', '.join(names)}.", "")
     if kind.recreation_cost:
         link = "[recreated](../../guides/confirming-changes.md#recreation)"
@@ -309,7 +309,7 @@ def _snowflake_cells(prop: Property) -> tuple[str, str, str, str]:
     return keyword, source, _CHANGE_LABELS.get(change, f"in place{recreate_note}"), _removal_cell(prop)
 
 
-_CHANGE_LABELS = {Change.CREATE_OR_ALTER: "CREATE OR ALTER", Change.RECREATE: f"requires `{FORCE_NEW_ANNOTATION}`"}
+_CHANGE_LABELS = {Change.CREATE_OR_ALTER: "CREATE OR ALTER", Change.RECREATE: f"recreated, with `{CONFIRM}`"}
 """Table text for fields that ALTER cannot change, by change type."""
 
 

@@ -31,7 +31,7 @@ def unpermitted_drops(
         sent: The controllers' statements.
         existing: The objects that hold data and existed before the statements, managed or not.
         deleted: The objects whose resource was deleted while the policy Delete applied to it.
-        forced: The objects for which force-destroy or force-new was written. This covers their contents.
+        forced: The objects for which force-destroy or a confirmation was written. This covers their contents.
     """
     violations = []
     for entry in sent:
@@ -41,7 +41,7 @@ def unpermitted_drops(
         if form.verb == "DROP" or (form.verb == "CREATE" and "OR REPLACE" in form.detail):
             lost = {form.name, *(each for each in existing if _contains(form.name, each))}
             violations += [
-                f"{'.'.join(name)} was dropped without Delete, force-destroy or force-new: {entry}"
+                f"{'.'.join(name)} was dropped without Delete, force-destroy or a confirmation: {entry}"
                 for name in sorted(lost)
                 if name not in deleted and not any(_contains(each, name) for each in forced)
             ]

@@ -7,9 +7,7 @@ from contextlib import suppress
 
 import pytest
 
-from freehold.api.annotations import ABANDON, FORCE_NEW_ANNOTATION
-from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner import hashes
+from freehold.api.annotations import ABANDON
 from tests.harness.fakes.estate import crashed_estates
 from tests.harness.tenants.clusters import IN_REGISTRY, Cluster, on_objects
 
@@ -47,11 +45,10 @@ async def abandon() -> Cluster:
     return cluster
 
 
-async def force_new() -> Cluster:
-    cluster, kind = await settled(), KINDS["Database"]
-    stored = cluster.stored(cluster.edit("d", transient=True))
-    spec_hash = hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
-    stored["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: spec_hash}
+async def recreate() -> Cluster:
+    cluster = await settled()
+    await cluster.reconcile(key := cluster.edit("d", transient=True))
+    cluster.confirm(key)
     return cluster
 
 
@@ -77,7 +74,7 @@ OPERATIONS: dict[Callable[[], Awaitable[Cluster]], tuple[list[str], list[str]]] 
     adopt: (['"D"'], []),
     delete: ([], ["DROP DATABASE"]),
     abandon: ([], []),
-    force_new: (['"D"'], ["DROP DATABASE", "CREATE TRANSIENT"]),
+    recreate: (['"D"'], ["CREATE OR"]),
     rename: (['"E"', '"E"."S"'], ["ALTER DATABASE"]),
     take_over: (['"D"'], []),
 }

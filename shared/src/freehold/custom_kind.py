@@ -45,7 +45,8 @@ class CustomKind:
             nothing.
         validate: Returns the errors in a spec that the schema cannot detect, one sentence each.
         denials: Maps (spec, policy) to messages for everything that the installation does not allow.
-        validate_update: Maps the (old, new) resource to the reason the update is denied, or None.
+        confirmation: Maps the (old, new) resource to the arguments of `Tokens.request`, or None if the update needs
+            no confirmation. These are the hashes of the new values, and the message.
         warnings: Returns messages for settings that are valid but probably wrong.
         format_identity: Formats an identity for messages. Defaults to kind, name and account.
         privileged: True if the kind is so powerful that the `edit` role must not grant it.
@@ -58,7 +59,7 @@ class CustomKind:
     identities: Callable[[Any, Key, str], tuple[Identity, ...]] | None = None
     validate: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
     denials: Callable[[Any, StatementPolicy], tuple[str, ...]] = lambda _spec, _policy: ()
-    validate_update: Callable[[Object, Object], str | None] = lambda _old, _new: None
+    confirmation: Callable[[Object, Object], tuple[frozenset[str], str] | None] = lambda _old, _new: None
     warnings: Callable[[Any], tuple[str, ...]] = lambda _spec: ()
     format_identity: Callable[[ClaimedIdentity], str] | None = None
     privileged: bool = False

@@ -29,7 +29,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Parameter, Row
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_cli.verify.standalone import FixedConnector, ListRecorder, StaticSecrets, standalone_dependencies
@@ -40,6 +39,7 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.registry.guard import RegistryOptions
+from tests.harness.claim_records import new_token
 from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.memory_kube import MemoryKube
 
@@ -216,17 +216,17 @@ class MemorySnowflake(SnowflakeClient):
         if statement.text.startswith("SHOW") or "PUBLIC" in statement.text:
             self._record(statement.text, statement.text, "ok")
             return StatementResult(self.content, "query")
-        pattern = r'^(\w+(?: OR ALTER)?)(?: (TRANSIENT))? (?:WAREHOUSE|DATABASE|USER) "(\w+)"'
+        pattern = r'^(\w+(?: OR ALTER| OR REPLACE)?)(?: (TRANSIENT))? (?:WAREHOUSE|DATABASE|USER) "(\w+)"'
         verb, options, name = re.findall(pattern, statement.text)[0]
         comment = re.findall(r"COMMENT = '(\w*)'", statement.text)
         if verb == "CREATE" and name in self.rows:
             self._record(verb, statement.text, "002002")
             raise SnowflakeError("exists", number=2002, sqlstate="42710")
-        if verb != "CREATE" and name not in self.rows:
+        if verb not in ("CREATE", "CREATE OR REPLACE") and name not in self.rows:
             self._record(verb, statement.text, "002003")
             raise SnowflakeError("doesn't exist or not authorized", number=2003, sqlstate="02000")
         self._record(verb, statement.text, "ok")
-        if verb == "CREATE":
+        if verb in ("CREATE", "CREATE OR REPLACE"):
             self.add_object(name, comment[0] if comment else "", self.owner, options)
         elif verb == "DROP":
             del self.rows[name]
@@ -411,12 +411,11 @@ class ReconcilerEnv:
         return Key(self.kind, "m", "y")
 
     def edit(self, **spec: Any) -> str:
-        """Update the spec and return the force-new hash for it."""
+        """Update the spec and return a token that confirms any recreation for it."""
         stored = self.kube.objects[self.store_key]
         stored["metadata"]["generation"] += 1
         stored["spec"] |= spec
-        kind = KINDS[self.kind]
-        return hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
+        return new_token(self.kube, stored, recreate=True)
 
     def new_collector(self, covers: Callable[[str], bool] = lambda _: True) -> ClaimCollector:
         """Return the claim collector of a new process that has seen all stored claims. It never pauses."""

@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any
 from unittest.mock import patch
 
+from freehold.api.annotations import CONFIRM
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.claims.model import CLAIM
@@ -29,6 +30,7 @@ from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.statements.functions import FUNCTIONS
+from tests.harness.claim_records import offered_token
 from tests.harness.fakes.emulated_account import (
     OUR_ROLE,
     READ_VERBS,
@@ -123,6 +125,11 @@ class ReconcilerRig:
     def stored(self, key: Key) -> dict[str, Any]:
         """Return the mutable stored resource, or an empty dictionary if it does not exist."""
         return self.kube.objects.get((KINDS[key.kind].resource.path.plural, key.namespace, key.name), {})
+
+    def confirm(self, key: Key, token: str = "") -> Key:
+        """Set the token of a resource. By default, it is the one that its Synced condition offers."""
+        self.stored(key)["metadata"]["annotations"] = {CONFIRM: token or offered_token(self.sync_error(key))}
+        return key
 
     def delete(self, key: Key) -> Key:
         self.stored(key)["metadata"]["deletionTimestamp"] = "2026-11-30T11:00:00Z"

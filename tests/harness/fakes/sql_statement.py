@@ -5,16 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from freehold.api.annotations import CONFIRM
 from freehold.base.sql import Sql
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.objects import Key
 from freehold.snowflake.client.driver import StatementResult
-from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT, SQLStatementSpec, rerun_hashes
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from tests.harness.claim_records import issue_token
 from tests.harness.fakes.reconciler import (
     ACCOUNT,
     DEFINITIONS,
@@ -98,6 +100,11 @@ class SqlStatementEnv:
         stored["spec"] = {**stored["spec"], **spec}
         stored["metadata"]["generation"] += 1
         stored["metadata"]["annotations"] = dict(annotations or {})
+
+    def confirmation(self, execute: str) -> dict[str, str]:
+        """Return the annotation that confirms a change to this script."""
+        stored = self.kube.objects[PATH.plural, "n", "x"]
+        return {CONFIRM: issue_token(self.kube, stored, rerun_hashes(SQLStatementSpec(execute=execute)))}
 
     def delete(self) -> None:
         self.kube.objects[PATH.plural, "n", "x"]["metadata"]["deletionTimestamp"] = "2026-11-30T12:00:00Z"

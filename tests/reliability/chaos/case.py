@@ -38,7 +38,7 @@ class AppliedResource:
     """The user's latest manifest of a resource.
 
     Attributes:
-        forced: The user has written force-destroy or force-new.
+        forced: The user has written force-destroy or confirmed a recreation.
     """
 
     kind: Kind
@@ -139,7 +139,7 @@ class CrashCase:
         )
 
     async def annotate(self, resource: str, name: str, value: str) -> None:
-        self.applied[resource].forced |= name in ("force-destroy", "force-new")
+        self.applied[resource].forced |= name == "force-destroy"
         annotations = {f"freehold.dev/{name}": value}
         await self.env.kube.patch(*self._locate(resource), {"metadata": {"annotations": annotations}})
 

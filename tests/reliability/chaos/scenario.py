@@ -103,7 +103,7 @@ def _has_variant(template: ResourceTemplate, operation: CrashOperation, variant:
             return not binding.inside and binding.on != "SHARE"
         case ScenarioVariant.LIMITED_ROLE:
             # A limited role cannot prove that an object is empty, so it drops the object only with force-destroy.
-            return operation.name not in ("delete", "force-new") or not template.kind.drop.blockers
+            return operation.name not in ("delete", "recreate") or not template.kind.drop.blockers
         case ScenarioVariant.REPLACED:
             # Without a value, a foreign binding is indistinguishable from ours.
             return not binding or binding.rebinds

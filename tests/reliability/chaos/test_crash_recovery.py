@@ -16,7 +16,7 @@ _SCENARIOS = frozenset(
         "AccountRole delete plain",
         "Warehouse delete replaced",
         "Warehouse delete limited-role",
-        "Warehouse force-new plain",
+        "Warehouse recreate plain",
         "User create plain",
         "GrantPrivilegesToAccountRole update plain",
         "TagAssociation update plain",

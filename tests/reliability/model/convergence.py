@@ -9,6 +9,7 @@ from typing import Any
 
 from freehold.api.common import Condition
 from freehold.api.reasons import Reason
+from freehold.claims.confirmation import unused_entries
 from freehold.claims.model import ClaimSpec
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
@@ -149,9 +150,10 @@ class FinalState:
         observed = {"comment": instance.comment, "transient": instance.transient}
         differing = [name for name, value in observed.items() if name in spec and spec[name] != value]
         declared = {(each["name"], each["type"]) for each in spec.get("columns", ())}
-        # droppedColumns has no effect on a column that is still declared.
+        # droppedColumns has no effect on a column that is still declared, and an entry acts only once.
         to_drop = set(spec.get("droppedColumns", ())) - {name for name, _ in declared}
-        not_dropped = {name for name, _ in instance.columns} & to_drop
+        used = {each for each in to_drop if not unused_entries(self.claim, [f"droppedColumns[{each}]"])}
+        not_dropped = {name for name, _ in instance.columns} & (to_drop - used)
         return (*differing, *(name for name, _ in declared - set(instance.columns)), *not_dropped)
 
 

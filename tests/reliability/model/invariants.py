@@ -64,6 +64,10 @@ def is_retained(env: ModelEnvironment, resource: Object, claim: ClaimSpec) -> bo
     )
 
 
+def _replaces(write: WriteStatement) -> bool:
+    return write.text.startswith("CREATE OR REPLACE")
+
+
 class Invariants(ModelListener):
     """Asserts the invariants as events occur.
 
@@ -151,23 +155,24 @@ class Invariants(ModelListener):
         assert holder_of(claim) == write.sender, f"{write} although {claim.holder} holds the claim"
         object_ = find_object(self._env.account, write.ref)
         owned_created_on = claim.ownership.created_on if claim.ownership else None
-        if object_ is not None and "COMMENT =" in write.text:
+        if object_ is not None and "COMMENT =" in write.text and not _replaces(write):
             self.commented[object_.created_on] = write.sender
             self.overtaken.discard(object_.created_on)
         if write.verb == "CREATE":
             others = self._owned(write.sender) - {write.ref}
             assert not others, f"{write} was sent, but the resource owns {others}"
             altering = write.text.startswith("CREATE OR ALTER")
-            assert altering or re.match(rf"CREATE (TRANSIENT )?{write.ref.type} \"", write.text), write
+            assert altering or re.match(rf"CREATE (OR REPLACE )?(TRANSIENT )?{write.ref.type} \"", write.text), write
             assert altering or (claim.lifecycle.create_attempt and claim.lifecycle.create_attempt.pending_since), (
                 f"{write} was sent without a recorded create attempt"
             )
             if not altering:
                 self._failed_creates.add(claim.identity.fqn)
+            if not altering and not _replaces(write):
                 return
         if object_ is not None:
             assert object_.created_on == owned_created_on, f"{write} targets an object without proof of ownership"
-        if write.verb == "DROP":
+        if write.verb == "DROP" or _replaces(write):
             assert claim.lifecycle.dropping, f"{write} was sent without a recorded intent"
             self._check_drop(write, claim)
         for column in re.findall(r'DROP COLUMN "(\w+)"', write.text):
@@ -179,8 +184,8 @@ class Invariants(ModelListener):
         declared = declared_inside(self._env, write.ref, write.sender.namespace)
         assert not declared, f"{write} also drops objects of other resources: {declared}"
         assert self._current is not None
-        requested = self._current.deleting or get_annotation(self._current, "force-new")
-        assert requested, f"{write} was sent without a deletion or force-new"
+        requested = self._current.deleting or get_annotation(self._current, "confirm")
+        assert requested, f"{write} was sent without a deletion or a confirmation"
         assert not is_retained(self._env, self._current, claim), f"{write} drops an object that must be retained"
         forced = get_annotation(self._current, "force-destroy") == "true" and write.ref.kind != "AccountRole"
         # Objects created during the reconcile race with the DROP, which is unavoidable.
@@ -208,7 +213,7 @@ class Invariants(ModelListener):
     def on_late_arrival(self, delayed: DelayedStatement) -> None:
         write, account = delayed.write, self._env.account
         current, intended = find_object(account, write.ref), self._intended[write]
-        if write.verb == "DROP" and current and current.created_on in self.creators:
+        if (write.verb == "DROP" or _replaces(write)) and current and current.created_on in self.creators:
             assert current.created_on == (intended and intended.created_on), f"late {write}: {current}"
         if current and "COMMENT =" in write.text and self._has_reset_comment(write.sender):
             self.overtaken.add(current.created_on)
@@ -341,7 +346,8 @@ class Invariants(ModelListener):
             )
 
     def _is_in_flight(self, verb: str, ref: ModelObjectName) -> bool:
-        return any((each.write.verb, each.write.ref) == (verb, ref) for each in self._env.delayed)
+        writes = (each.write for each in self._env.delayed if each.write.ref == ref)
+        return any(each.verb == verb or (verb == "DROP" and _replaces(each)) for each in writes)
 
     def _owned(self, key: Key) -> set[ModelObjectName]:
         """Return the objects that a resource may own according to its claims."""

@@ -22,11 +22,11 @@ from tests.reliability.model.invariants import Invariants
 from tests.reliability.model.objects import FAMILIES, ModelObjectName
 from tests.reliability.model.strategies import (
     COLUMNS,
-    CURRENT_SPEC_HASH,
     EVENTS,
     FOREIGN_CREATES,
     ID,
     KINDS_BY_FIELD,
+    NEW_TOKEN,
     POLICIES,
     RESOURCE_NAMES,
     FollowUp,
@@ -131,8 +131,8 @@ class ReconcilerMachine(ModelMachine):
     @rule(up=levels_up, resource_id=resource_ids, annotation=annotation_changes, then=follow_ups)
     def annotate(self, up: int, resource_id: str, annotation: tuple[str, str | None], then: FollowUp) -> None:
         key, (name, value) = self._key(up, resource_id), annotation
-        if value == CURRENT_SPEC_HASH:
-            self.env.users.confirm_force_new(key)
+        if value == NEW_TOKEN:
+            self.env.users.confirm_recreation(key)
         else:
             self.env.users.annotate(key, name, value)
         self._follow_up(key, then)

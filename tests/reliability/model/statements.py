@@ -13,7 +13,9 @@ from freehold.snowflake.client.driver import StatementResult
 from tests.harness.fakes.emulated_account import READ_VERBS
 from tests.reliability.model.objects import ModelObjectName
 
-_WRITE = re.compile(r'(\w+)(?: OR ALTER)?(?: TRANSIENT)? (WAREHOUSE|DATABASE|SCHEMA|TABLE|ROLE) ("\w+"(?:\."\w+")*)')
+_WRITE = re.compile(
+    r'(\w+)(?: OR ALTER| OR REPLACE)?(?: TRANSIENT)? (WAREHOUSE|DATABASE|SCHEMA|TABLE|ROLE) ("\w+"(?:\."\w+")*)'
+)
 
 
 @dataclass(frozen=True, slots=True)

@@ -39,14 +39,14 @@ KINDS_BY_FIELD = {
 }
 """Fields that only some kinds have, with those kinds."""
 POLICIES = frozenset({"adoptionPolicy", "driftPolicy", "missingPolicy", "observeOnly", "createOrAlter"})
-CURRENT_SPEC_HASH = "the current spec hash"
+NEW_TOKEN = "a new token"
 ANNOTATIONS = {
     "abandon-on-delete": (None, "true"),
     "force-destroy": (None, "true"),
     "reconcile-now": (None, "1", "2"),
     "transfer-to": (None, "m/c", "n/b"),
     "transfer-from": (None, "n", "m/c"),
-    "force-new": (None, CURRENT_SPEC_HASH),
+    "confirm": (None, NEW_TOKEN),
 }
 
 EVENTS: tuple[str | int, ...] = ("deliver", "collect claims", "restart", 1, 60, 100, 3600)

@@ -17,10 +17,10 @@ from freehold.kube.getter import live_getter
 from freehold.kube.memory import StorageKey, deep_copy
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner import hashes
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
+from tests.harness.claim_records import new_token
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
 from tests.reliability.model.cluster import NotifyingApi
 from tests.reliability.model.objects import ModelObjectName
@@ -97,11 +97,10 @@ class SimulatedUsers:
             }
             existing["metadata"]["annotations"] = kept if value is None else {**kept, PREFIX + name: value}
 
-    def confirm_force_new(self, key: Key) -> None:
-        """Set the force-new annotation to the hash of the current spec."""
+    def confirm_recreation(self, key: Key) -> None:
+        """Set a new token for any recreation that the current spec needs."""
         if existing := self.get(key):
-            kind = KINDS[key.kind]
-            self.annotate(key, "force-new", hashes.spec_hash(kind, kind.spec.model_validate(existing.spec)))
+            self.annotate(key, "confirm", new_token(self._kube, existing.raw, recreate=True))
 
     def delete(self, key: Key) -> None:
         """Simulate `kubectl delete`."""

@@ -6,14 +6,14 @@ import random
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM
 from freehold.base import sql
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
-from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_hash
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
+from tests.harness.claim_records import offered_token
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
 from tests.reliability.properties.generators import hostile_strings, prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
@@ -37,10 +37,11 @@ async def run_sql_statement_lifecycle(env: PropertyEnvironment, seed: str) -> No
     def script(statements: Sequence[str]) -> str:
         return "".join(each + rng.choice(_SEPARATORS) for each in statements).removesuffix(";")
 
-    async def assert_sends(expected: Sequence[str], tree: SpecTree, reason: str = "", **metadata: object) -> None:
+    async def assert_sends(expected: Sequence[str], tree: SpecTree, reason: str = "", **metadata: object) -> str:
         env.written.clear()
         problem = await env.apply(_KEY, tree, **metadata)
         assert (env.written, problem.partition(":")[0]) == (expected, reason), f"{env.written}, {problem}: {tree}"
+        return problem
 
     names = [
         sql.identifier("SALES", "RAW", f"{index}{hostile_strings.hostile_string(rng, longest=254)}").text
@@ -64,10 +65,8 @@ async def run_sql_statement_lifecycle(env: PropertyEnvironment, seed: str) -> No
     await assert_sends(first, old)
     await assert_sends([], old)
     new = {**old, "execute": script(second)}
-    await assert_sends([], new, "ImmutableField")
-    await assert_sends(
-        [*revert, *second], new, annotations={FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(new))}
-    )
+    problem = await assert_sends([], new, "ImmutableField")
+    await assert_sends([*revert, *second], new, annotations={CONFIRM: offered_token(problem)})
     await assert_sends([], new)
     await assert_sends(revert, new, deletionTimestamp="2026-11-30T13:00:00Z")
     assert env.get(_KEY) is None, "the resource was not deleted"

@@ -11,14 +11,14 @@ from dataclasses import dataclass, field
 from itertools import product
 from typing import Any
 
-from freehold.api.annotations import CONFIRM_CHANGE, RECONCILE_NOW
+from freehold.api.annotations import CONFIRM, RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import is_pattern, parse_entry
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import SpecField, Target
-from freehold.snowflake.planner.hashes import referenced_fields, spec_hash
+from tests.harness.claim_records import offered_token
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.properties.custom_kinds import assert_no_exportable_secret
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
@@ -210,10 +210,10 @@ class Lifecycle:
         return each.property.reset.keep and each.name not in tree
 
     async def _apply(self, tree: SpecTree, **metadata: Any) -> None:
-        metadata["annotations"] = {CONFIRM_CHANGE: spec_hash(self._kind, self._kind.spec.model_validate(tree))}
+        metadata["annotations"] = {}
         problem, _ = await self._reconcile(tree, **metadata)
-        if f"{CONFIRM_CHANGE}=" in problem and referenced_fields(self._kind, self._kind.spec.model_validate(tree)):
-            metadata["annotations"] = {CONFIRM_CHANGE: problem.rpartition("=")[2].rstrip(".")}
+        if problem.startswith("ConfirmationRequired"):
+            metadata["annotations"] = {CONFIRM: offered_token(problem)}
             problem, _ = await self._reconcile(tree, **metadata)
         if remedy := prerequisites.remedy(problem):
             (target,) = self._env.claimed(self._kind)

@@ -10,7 +10,7 @@ from tests.reliability.properties.custom_kinds import assert_no_exportable_secre
 from tests.reliability.properties.environment import PropertyEnvironment
 
 
-async def test_script_is_split_run_once_rerun_on_force_new_and_reverted(env: PropertyEnvironment) -> None:
+async def test_script_is_split_run_once_rerun_on_confirmation_and_reverted(env: PropertyEnvironment) -> None:
     for number in range(25):
         await run_sql_statement_lifecycle(env, str(number))
 

@@ -25,6 +25,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import AdmissionFinding, CheckResult, ExplainRequest, explain_resource
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
+from tests.harness.claim_records import offered_token
 from tests.harness.permissions import ACCESS_FOR_ALL
 from tests.unit.cli.cluster import ACCOUNT, CliCluster
 
@@ -145,16 +146,19 @@ def test_usage_error_exits_2(cluster: CliCluster, arguments: tuple[str, ...], fi
     assert finding in result.stderr
 
 
-def test_immutable_field_change_is_denied_without_force_new(claimed: CliCluster, tmp_path: Path) -> None:
+def test_immutable_field_change_is_admitted_with_a_token(claimed: CliCluster, tmp_path: Path) -> None:
     claimed.add_database("b", "mine", "NEW", transient=True)
     claimed.add_claim(identity := Identity(ACCOUNT, "DATABASE", Name(("NEW",))), "b", "mine")
     claimed.record_ownership(identity)
-    verdict, message = findings(claimed, manifest(tmp_path, name="NEW", transient=False))[0]
-    assert verdict == "denied"
-    assert message.startswith(f"{tmp_path}/manifest.yaml:9: spec.transient cannot be changed from true to false")
-    spec_hash = message.split("freehold.dev/force-new=")[1].split(".")[0]
-    forced = manifest(tmp_path, annotations={"freehold.dev/force-new": spec_hash}, name="NEW", transient=False)
-    assert "denied" not in dict(findings(claimed, forced))
+
+    def note(annotations: Mapping[str, str]) -> str:
+        option = manifest(tmp_path, annotations=annotations, name="NEW", transient=False)
+        assert "denied" not in dict(findings(claimed, option))
+        (explained,) = claimed.json("claims", "explain", option)
+        messages = (str(each["message"]) for each in explained["findings"])
+        return next(each for each in messages if "spec.transient cannot be changed from true to false" in each)
+
+    assert "will be dropped and recreated" in note({"freehold.dev/confirm": offered_token(note({}))})
 
 
 def test_misspelled_field_of_a_manifest_is_located(cluster: CliCluster, tmp_path: Path) -> None:

@@ -9,7 +9,11 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import FORCE_DESTROY, FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM, FORCE_DESTROY
+from freehold.claims.confirmation import Token
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.planner import hashes
+from tests.harness.fakes.clock import START_TIME
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales
 
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
@@ -223,9 +227,12 @@ async def test_tenant_cannot_adopt_an_orphaned_warehouse(account: SharedAccount)
     assert "add Adopt" in await account.denial(sales("Warehouse"), spec)
 
 
-@pytest.mark.parametrize("annotation", [FORCE_DESTROY, FORCE_NEW_ANNOTATION])
+@pytest.mark.parametrize("annotation", [FORCE_DESTROY, CONFIRM])
 async def test_data_cannot_be_dropped_by_force(account: SharedAccount, annotation: str) -> None:
-    assert "add ForceDestroy" in await account.denial(sales("Table"), TABLE, {annotation: "true"})
+    kind = KINDS["Table"]
+    token = Token(START_TIME, hashes.recreation_hashes(kind, kind.spec.model_validate(TABLE), ["columns"]))
+    value = str(token) if annotation == CONFIRM else "true"
+    assert "add ForceDestroy" in await account.denial(sales("Table"), TABLE, {annotation: value})
 
 
 @pytest.mark.parametrize("role", ["R", "SYSADMIN", "USERADMIN", "PLATFORM_ADMIN"])

@@ -14,6 +14,7 @@ from freehold.api.annotations import CONFIRMED_UNTIL
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
 from freehold.catalog.conflicts import OwnerDetail
+from freehold.claims.confirmation import Token
 from freehold.claims.model import CLAIM
 from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.errors import Unavailable
@@ -26,11 +27,12 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.telemetry.metrics import REGISTRY
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
+from tests.harness.claim_records import offered_token
+from tests.harness.fakes.clock import START_TIME
 from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.unit.webhook.admission_env import ACCOUNT, DATABASE, AdmissionEnv
 
 TRANSIENT = {"name": "ANALYTICS", "transient": True}
-FORCE_NEW_HASH = hashes.spec_hash(KINDS["Database"], KINDS["Database"].spec.model_validate(TRANSIENT))
 ANALYTICS = Identity(ACCOUNT["key"], "DATABASE", Name(("ANALYTICS",)))
 
 
@@ -360,21 +362,23 @@ async def test_disallowed_resource_can_still_be_paused(env: AdmissionEnv) -> Non
     assert any("allowedKinds" in warning for warning in result.warnings)
 
 
-async def test_immutable_change_is_denied_with_both_values(env: AdmissionEnv) -> None:
+async def test_immutable_change_is_admitted_with_the_command_that_confirms_it(env: AdmissionEnv) -> None:
     await env.create_object("Database", "a", "db", {"name": "ANALYTICS"})
     result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"})
-    assert result.outcome is Outcome.DENIED
-    assert "spec.transient cannot be set after creation" in result.message
-    assert f"freehold.dev/force-new={FORCE_NEW_HASH}" in result.message
+    assert result.outcome is Outcome.ALLOWED
+    (warning,) = (each for each in result.warnings if "spec.transient cannot be set after creation" in each)
+    assert "kubectl annotate --overwrite -n a databases.snowflake.freehold.dev/db freehold.dev/confirm=" in warning
 
 
-@pytest.mark.parametrize(("spec_hash", "outcome"), [(FORCE_NEW_HASH, Outcome.ALLOWED), ("true", Outcome.DENIED)])
-async def test_recreation_requires_matching_force_new_hash(env: AdmissionEnv, spec_hash: str, outcome: Outcome) -> None:
+@pytest.mark.parametrize("offered", [True, False])
+async def test_recreation_is_announced_only_with_the_offered_token(env: AdmissionEnv, offered: bool) -> None:
     await env.create_object("Database", "a", "db", {"name": "ANALYTICS"})
-    annotations = {"freehold.dev/force-new": spec_hash}
+    result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"})
+    annotations = {"freehold.dev/confirm": offered_token(" ".join(result.warnings)) if offered else "true"}
     result = await env.submit("Database", "a", "db", TRANSIENT, old={"name": "ANALYTICS"}, annotations=annotations)
-    assert result.outcome is outcome
-    assert result.outcome is Outcome.DENIED or any("dropped and recreated" in each for each in result.warnings)
+    assert result.outcome is Outcome.ALLOWED
+    assert any("dropped and recreated" in each for each in result.warnings) is offered
+    assert any("freehold.dev/confirm is ignored" in each for each in result.warnings) is not offered
 
 
 @pytest.mark.parametrize(
@@ -651,7 +655,7 @@ FUNCTION = {"databaseName": "D", "schemaName": "S", "name": "F", "returns": "NUM
 NUMBER_FUNCTION = {**FUNCTION, "arguments": [{"name": "X", "type": "NUMBER"}]}
 
 
-@pytest.mark.parametrize("force_new", [False, True])
+@pytest.mark.parametrize("confirmed", [False, True])
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -661,30 +665,30 @@ NUMBER_FUNCTION = {**FUNCTION, "arguments": [{"name": "X", "type": "NUMBER"}]}
     ],
 )
 async def test_changing_argument_types_is_an_identity_change(
-    env: AdmissionEnv, arguments: list[dict[str, str]] | None, message: str, *, force_new: bool
+    env: AdmissionEnv, arguments: list[dict[str, str]] | None, message: str, *, confirmed: bool
 ) -> None:
     await env.create_object("FunctionSQL", "a", "f", NUMBER_FUNCTION)
     kind = KINDS["FunctionSQL"]
     provider = {"providerRef": {"name": "default", "namespace": "platform"}}
     new = {**FUNCTION, **({"arguments": arguments} if arguments else {})}
-    spec_hash = hashes.spec_hash(kind, kind.spec.model_validate({**provider, **new}))
-    annotations = {"freehold.dev/force-new": spec_hash} if force_new else {}
+    values = hashes.all_recreation_hashes(kind, kind.spec.model_validate({**provider, **new}))
+    annotations = {"freehold.dev/confirm": str(Token(START_TIME, values))} if confirmed else {}
     result = await env.submit("FunctionSQL", "a", "f", new, old=NUMBER_FUNCTION, annotations=annotations)
     assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.IDENTITY_CHANGED)
     assert message in result.message
     assert "create a new resource" in result.message
-    assert "force-new" not in result.message
+    assert "confirm" not in result.message
 
 
 @pytest.mark.parametrize("warehouse", ["old", "new"])
-async def test_hash_of_a_costly_change_is_given_unless_a_reference_changes(env: AdmissionEnv, warehouse: str) -> None:
+async def test_token_of_a_costly_change_is_given_even_if_a_reference_changes(env: AdmissionEnv, warehouse: str) -> None:
     table = {"databaseName": "D", "schemaName": "S", "name": "T", "targetLag": "DOWNSTREAM"}
     old = {**table, "query": "SELECT 1", "warehouseRef": {"name": "old"}}
     new = {**table, "query": "SELECT 2", "warehouseRef": {"name": warehouse}}
     await env.create_object("DynamicTable", "a", "t", old)
     result = await env.submit("DynamicTable", "a", "t", new, old=old)
-    (warning,) = (each for each in result.warnings if "confirm-change" in each)
-    assert ("confirm-change=" in warning) is (warehouse == "old")
+    (warning,) = (each for each in result.warnings if "if query is changed" in each)
+    assert offered_token(warning)
 
 
 async def test_equivalent_argument_types_are_not_a_change(env: AdmissionEnv) -> None:
@@ -694,12 +698,12 @@ async def test_equivalent_argument_types_are_not_a_change(env: AdmissionEnv) -> 
         assert (await env.submit("FunctionSQL", "a", "f", new, old=NUMBER_FUNCTION)).outcome is Outcome.ALLOWED
 
 
-async def test_renaming_argument_requires_force_new(env: AdmissionEnv) -> None:
+async def test_renaming_argument_requires_a_confirmation(env: AdmissionEnv) -> None:
     await env.create_object("FunctionSQL", "a", "f", NUMBER_FUNCTION)
     new = {**FUNCTION, "arguments": [{"name": "Y", "type": "NUMBER"}]}
     result = await env.submit("FunctionSQL", "a", "f", new, old=NUMBER_FUNCTION)
-    assert (result.outcome, result.cause) == (Outcome.DENIED, Cause.IMMUTABLE_FIELD)
-    assert "freehold.dev/force-new" in result.message
+    assert result.outcome is Outcome.ALLOWED
+    assert offered_token(" ".join(result.warnings))
 
 
 async def test_disabled_kind_is_denied_even_if_its_spec_is_unreadable(env: AdmissionEnv) -> None:

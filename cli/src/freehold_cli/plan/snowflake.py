@@ -15,7 +15,7 @@ from typing import TypeVar
 
 from freehold.admission.grant_rules import ClusterRules
 from freehold.admission.permissions import with_deletion_denials
-from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION, is_force_destroy
+from freehold.api.annotations import is_force_destroy
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.clock import monotonic
@@ -30,6 +30,7 @@ from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.catalog.resolve import Provider, Resolved, claim_store, requester_of, resolve
 from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending, acquire
+from freehold.claims.confirmation import Tokens
 from freehold.claims.model import Claim, ClaimSpec, Holder, OwnershipProof, new_claim
 from freehold.claims.rules import find_stale_claims
 from freehold.claims.store import ClaimStore
@@ -397,9 +398,8 @@ class SnowflakePlanner:
         subject = replace(
             await self._apply_annotations(subject, resource, resolved),
             digests=kind.digests(status.show_output or {}),
-            force_new_hash=resource.annotations.get(FORCE_NEW_ANNOTATION),
-            confirmed_hash=resource.annotations.get(CONFIRM_CHANGE),
-            spec_hash=prepared.spec_hash,
+            tokens=Tokens.of(resource, self.kube.server_time),
+            written=resource.parsed(kind.spec),
         )
         details = required_detail_queries(kind, spec, applied or ())
         observer = self._observer(resource, login, kind.target_for(identity.name), details, spec)
@@ -540,7 +540,6 @@ class SnowflakePlanner:
             prepared = replace(prepared, field_hashes={**prepared.field_hashes, **kept})
         return replace(
             prepared,
-            spec_hash=hashes.spec_hash(kind, resource.parsed(kind.spec)),
             field_hashes=hashes.with_periods(kind, spec, prepared.field_hashes, self.kube.server_time),
         )
 
@@ -915,7 +914,9 @@ def _plan_from_last_applied(resource: Key, observer: Observer, subject: Reconcil
     """Predict the outcome from the last applied spec, for an object that the role cannot read."""
     note = f"role {observer.settings.role} cannot read the object, so the plan shows spec changes but no drift or SQL"
     reason = f"the manifest changes {', '.join(sorted(subject.changed))}" if subject.changed else ""
-    action = PlanAction.RECREATE if subject.force_new_hash == subject.spec_hash else PlanAction.ALTER
+    token, written = subject.tokens.valid(subject.claim), subject.written or subject.spec
+    recreates = token and token.hashes <= hashes.all_recreation_hashes(subject.kind, written)
+    action = PlanAction.RECREATE if recreates else PlanAction.ALTER
     return PlanEntry(resource, str(subject), action if reason else PlanAction.NONE, reason=reason, notes=(note,))
 
 

@@ -5,7 +5,7 @@ Each transition is one compare-and-set, so concurrent writers cannot cause it to
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
@@ -13,6 +13,7 @@ from freehold.api.access import AccessRule
 from freehold.base.identity import Identity, Name
 from freehold.claims import succession
 from freehold.claims.acquire import Acquired, acquire
+from freehold.claims.confirmation import is_restored, with_entries_used, with_tokens_used
 from freehold.claims.model import (
     Claim,
     ClaimSpec,
@@ -106,8 +107,8 @@ class ClaimHandle:
         now: datetime,
         *,
         provider: str | None = None,
-        force_new: str | None = None,
         value_hash: str | None = None,
+        entries: Iterable[str] = (),
         running_for: timedelta | None = None,
         unverified: bool = False,
     ) -> None:
@@ -118,16 +119,13 @@ class ClaimHandle:
             role: Role that created or adopted the object.
             now: Snowflake's current time.
             provider: ProviderConfig that was used, as `<namespace>/<name>`.
-            force_new: The resource's force-new annotation. It is recorded as used only if the object was created.
             value_hash: For a binding, the hash of its value.
+            entries: The one-time entries of the spec. They must not act on an adopted object.
             running_for: Time for which a GRANT OWNERSHIP with a lost response may still be running.
             unverified: See `OwnershipProof.unverified`.
         """
         previous = self.spec.lifecycle.create_attempt or CreateAttempt(attempt=1, outcome="succeeded")
         running_until = self._store.now() + running_for if running_for else previous.running_until
-        previous_force_new = self.spec.ownership.force_new if self.spec.ownership else None
-        # Keep the used force-new value on adoption. Otherwise the same annotation would drop the adopted object.
-        used_force_new = force_new if origin == "created" else previous_force_new
         proof = self.spec.new_ownership(
             created_on,
             value_hash,
@@ -136,11 +134,19 @@ class ClaimHandle:
             time=now,
             provider=provider,
             unverified=unverified or None,
-            force_new=used_force_new,
         )
         attempt = CreateAttempt(attempt=previous.attempt, outcome="succeeded", running_until=running_until)
         spec = self.spec.with_lifecycle(proof=proof, create_attempt=attempt, intent=None)
+        if origin == "adopted" or self.spec.ownership:
+            spec = with_tokens_used(spec, self._store.now())
+        if origin == "adopted":
+            spec = with_entries_used(spec, entries)
         self._claim = await self._store.replace(self._claim, spec.with_record(ObjectRecord, disabled=None))
+
+    async def record_restore(self, entries: Iterable[str] = ()) -> None:
+        """End all tokens and these one-time entries if the claim was restored, because they may have acted since."""
+        if is_restored(self._claim):
+            await self.replace(with_entries_used(with_tokens_used(self.spec, self._store.now()), entries))
 
     async def record_instance(self, origin: Literal["created", "adopted"], uid: str, manager: str) -> None:
         """Record proof of ownership of a Kubernetes or PostgreSQL object, which is identified by a UID."""
@@ -168,6 +174,13 @@ class ClaimHandle:
     async def clear_intent(self) -> None:
         """Clear the intent once the statement is known to have had no effect."""
         await self._write(intent=None)
+
+    async def clear_replacement(self) -> None:
+        """Like `clear_intent`, but also end the create attempt of a CREATE OR REPLACE, if there is one."""
+        attempt = self.spec.lifecycle.create_attempt
+        if attempt and attempt.pending_since:
+            attempt = CreateAttempt(attempt=attempt.attempt, outcome="rejected")
+        await self._write(intent=None, create_attempt=attempt)
 
     async def acquire_related(self, namespace_class: str, parts: tuple[str, ...]) -> ClaimHandle | None:
         """Claim another object in the same account for the same holder, until `release` is called.

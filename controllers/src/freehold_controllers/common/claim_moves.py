@@ -69,6 +69,8 @@ async def _read_change(store: ClaimStore, name: str) -> NameChange | None:
 
 async def _write_copy(store: ClaimStore, spec: ClaimSpec, existing: Claim | None) -> Claim:
     """Store a moved claim. An `existing` claim on its identity is void, because the name was free before the rename."""
+    # The time distinguishes the copy from a claim that was restored from a backup.
+    spec = spec.model_copy(update={"holder": spec.holder.model_copy(update={"since": store.now()})})
     if existing is not None and existing.spec.identity == spec.identity:
         return existing if existing.spec == spec else await store.replace(existing, spec)
     if existing is not None:

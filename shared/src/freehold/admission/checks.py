@@ -10,8 +10,7 @@ from freehold.admission.result import Cause, Finding, error, missing_dependency,
 from freehold.admission.subject import InvalidIdentity, SnowflakeSubject, Subject
 from freehold.api.annotations import (
     ABANDON,
-    CONFIRM_CHANGE,
-    FORCE_NEW_ANNOTATION,
+    CONFIRM,
     KNOWN_ANNOTATIONS,
     POSTGRES_ANNOTATIONS,
     TRANSFER_ANNOTATION,
@@ -26,6 +25,7 @@ from freehold.catalog.resolve import (
     Unresolved,
     cross_schema_reference,
 )
+from freehold.claims.confirmation import Token
 from freehold.claims.model import Holder
 from freehold.claims.rules import is_transfer_source, transfer_target
 from freehold.custom_kind import CustomKind
@@ -34,7 +34,7 @@ from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import name_warnings
-from freehold.snowflake.planner import diff, hashes, validation
+from freehold.snowflake.planner import diff, validation
 from freehold.snowflake.planner.statements import render_errors
 
 _MAX_UNKNOWN_ANNOTATIONS = 10
@@ -58,6 +58,8 @@ def annotation_warnings(path: ResourceType, resource: Object) -> Iterator[str]:
         yield f"unknown annotation {key} is ignored" + (f"; did you mean {prefix}{similar}?" if similar else "")
     if annotations.get(ABANDON, "true") not in ("true", "false"):
         yield f'annotation {ABANDON} is ignored; to keep the object on deletion, its value must be "true"'
+    if CONFIRM in annotations and Token.of(annotations) is None:
+        yield f"annotation {CONFIRM} is ignored; its value must be the token from a condition, a warning or a plan"
     if TRANSFER_ANNOTATION in annotations and not transfer_target(Holder.of(path, resource), annotations):
         yield f"annotation {TRANSFER_ANNOTATION} is ignored; its value must be the NAMESPACE/NAME of another resource"
     source = annotations.get(TRANSFER_FROM_ANNOTATION)
@@ -91,7 +93,7 @@ def references_enabled(subject: SnowflakeSubject) -> Iterator[Finding]:
         yield error(Cause.DISABLED, registry.disabled_reference_message(*target), tolerable=True)
 
 
-def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
+def is_comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
     """Return True if both specs are valid. An invalid spec may be impossible to compare."""
     if new.comparable is None:
         # A value that both specs have is rendered only once.
@@ -106,21 +108,8 @@ def _comparable(new: SnowflakeSubject, old: SnowflakeSubject) -> bool:
 
 def signature_unchanged(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
     """Deny a change of argument types, which identifies another object."""
-    if _comparable(new, old) and (message := validation.signature_change(new.kind, old.spec, new.spec)):
+    if is_comparable(new, old) and (message := validation.signature_change(new.kind, old.spec, new.spec)):
         yield error(Cause.IDENTITY_CHANGED, message)
-
-
-def recreation_confirmed(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
-    """Deny changes that recreate the object, unless the force-new annotation confirms them."""
-    changes = validation.recreate_errors(new.kind, old.spec, new.spec, new.item_diffs) if _comparable(new, old) else ()
-    if not changes:
-        return
-    spec_hash = hashes.spec_hash(new.kind, new.spec)
-    if validation.force_new_confirmed(new.resource.annotations, spec_hash):
-        for each in changes:
-            yield warning(f"{each}: the object will be dropped and recreated, as confirmed by {FORCE_NEW_ANNOTATION}")
-    else:
-        yield error(Cause.IMMUTABLE_FIELD, validation.format_recreate_denial(new.kind, changes, spec_hash))
 
 
 def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
@@ -130,20 +119,15 @@ def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
             yield error(Cause.INVALID, message, tolerable=True)
 
 
+def is_applied(old: Subject[Any, Any]) -> bool:
+    """Return False if the controller has refused the old spec, so that the object does not match it."""
+    return all(each.type != STALLED for each in get_conditions(old.resource))
+
+
 def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
-    """Warn about changes that have no effect on an existing object, or that need confirmation."""
-    # If the controller rejected the old spec, the object does not match it.
-    if all(each.type != STALLED for each in get_conditions(old.resource)) and _comparable(new, old):
+    """Warn about changes that have no effect on an existing object."""
+    if is_applied(old) and is_comparable(new, old):
         yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec, new.item_diffs))
-        if not (costs := diff.change_costs(new.kind, old.spec, new.spec, new.item_diffs)):
-            return
-        spec_hash = hashes.spec_hash(new.kind, new.spec)
-        referring = (field.attribute for field, _ in hashes.referenced_fields(new.kind, new.spec))
-        if any(getattr(old.spec, each) != getattr(new.spec, each) for each in referring):
-            # The hash covers the resolved names, which are not known here.
-            yield warning(f"the change needs confirmation: {validation.format_confirmation_request(costs, None)}")
-        elif new.resource.annotations.get(CONFIRM_CHANGE) != spec_hash:
-            yield warning(f"the change is not applied yet: {validation.format_confirmation_request(costs, spec_hash)}")
 
 
 def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:

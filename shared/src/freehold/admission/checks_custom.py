@@ -24,12 +24,6 @@ def scripts_allowed(subject: CustomSubject) -> Iterator[Finding]:
         yield error(Cause.INVALID, *denials, tolerable=True)
 
 
-def update_allowed(new: CustomSubject, old: CustomSubject) -> Iterator[Finding]:
-    """Deny an update that the kind forbids."""
-    if denial := new.kind.validate_update(old.resource, new.resource):
-        yield error(Cause.IMMUTABLE_FIELD, denial)
-
-
 def login_allowed(subject: CustomSubject) -> Iterator[Finding]:
     """Deny a ProviderConfig whose host or identity the installation does not allow."""
     policy = subject.policy.login

@@ -20,62 +20,24 @@ from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
 from freehold.catalog import column_renames
 from freehold.catalog.conflicts import describe, identity_changed_message
-from freehold.catalog.named_objects import changed_objects, with_container_names, with_old_values
 from freehold.catalog.resolve import Resolved, requester_of
 from freehold.claims.acquire import ClaimConflict, acquire
 from freehold.claims.model import Claim, new_claim
-from freehold.claims.renames import NameChange, is_renamed_by, with_containers
+from freehold.claims.renames import NameChange, is_renamed_by
 from freehold.claims.store import ClaimStore
 from freehold.kube.getter import get_if_served
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.decide_rename import check_rename_lockout
-from freehold.snowflake.planner.validation import recreate_errors
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.tenancy.request import AccessRequest
 
 
 async def object_exists(new: SnowflakeSubject, old: SnowflakeSubject, store: ClaimStore) -> bool:
     """Return True if the resource owns an object or may have created one."""
-    if await _owned_claim(new, old, store):
+    if await owned_claim(new, old, store):
         return True
     # Without its identity, the claim cannot be read. No statement is sent before the finalizer is added.
     return not await claimed_identities(old) and FINALIZER in old.resource.finalizers
-
-
-async def follows_rename(new: SnowflakeSubject, old: SnowflakeSubject, store: ClaimStore) -> Finding | None:
-    """Return a finding if a rename or a reference may explain all changes that would require recreation, or None.
-
-    It is a warning if it relies on a rename that no resource declares.
-    """
-    identities = await claimed_identities(new)
-    # The identity is immutable, so either version shows the database and the schema that a reference resolves to.
-    known = identities or await claimed_identities(old)
-    if known:
-        before, after = (with_container_names(each.spec, min(known)) for each in (old, new))
-        if not recreate_errors(new.kind, before, after):
-            return Finding(Severity.OK, ())
-    if not identities:
-        return None
-    changed = changed_objects(old.spec, new.spec, min(await claimed_identities(old) or identities), min(identities))
-    paths = [path for path, pair in changed.items() if await _may_be_renamed(*pair, store)]
-    if not paths or recreate_errors(new.kind, old.spec, with_old_values(old.spec, new.spec, paths)):
-        return None
-    paths = [each for each in paths if await _with_declared_renames(*changed[each], store) != changed[each][1]]
-    if not paths:
-        return Finding(Severity.OK, ())
-    return warning(
-        f"{', '.join(f'spec.{each}' for each in paths)}: unless the named object is renamed accordingly, the change "
-        "requires recreating the object, which the resource then reports."
-    )
-
-
-async def _may_be_renamed(old: Identity, new: Identity, store: ClaimStore) -> bool:
-    """Return True if Freehold may rename `old`, or one of its containers, so that it becomes `new`, or has done so."""
-    before, after = next(pair for pair in zip(*map(with_containers, ([old], [new])), strict=True) if pair[0] != pair[1])
-    source, target = (await store.read_all([before.hash, after.hash])).values()
-    if target and target.spec.previous_name == before.own_name:
-        return True
-    return source is not None and source.spec.may_own_object and not await _has_own_resource(after, before, store)
 
 
 async def identity_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims: Claims) -> AsyncIterator[Finding]:
@@ -83,7 +45,7 @@ async def identity_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claim
     before, after = await claimed_identities(old), await claimed_identities(new)
     if not after or (before and min(after).is_about(before)):
         return
-    claim = await _owned_claim(new, old, claims.store)
+    claim = await owned_claim(new, old, claims.store)
     if claim is None or (owned := claim.spec.identity.identity).is_about(after):
         return
     current = min(after)
@@ -167,7 +129,7 @@ async def role_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims: C
     resolved = await new.resolve()
     if new.spec.use_role == old.spec.use_role or not isinstance(resolved, Resolved):
         return
-    claim = await _owned_claim(new, old, claims.store)
+    claim = await owned_claim(new, old, claims.store)
     role = new.spec.use_role or resolved.provider.spec.role
     if claim and claim.spec.proof and role != claim.spec.proof.role:
         yield warning(
@@ -176,7 +138,7 @@ async def role_unchanged(new: SnowflakeSubject, old: SnowflakeSubject, claims: C
         )
 
 
-async def _owned_claim(new: SnowflakeSubject, old: SnowflakeSubject, store: ClaimStore) -> Claim | None:
+async def owned_claim(new: SnowflakeSubject, old: SnowflakeSubject, store: ClaimStore) -> Claim | None:
     """Return a claim on an object that the resource may own, or None. Claims are read by name and never listed."""
     before, after = await claimed_identities(old), await claimed_identities(new)
     for identities in (after, before - after, set(_last_reconciled(old, after)) - after - before):

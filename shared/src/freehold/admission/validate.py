@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any, Generic, TypeVar
 
-from freehold.admission import checks, checks_registry, claim, identity, permissions
+from freehold.admission import checks, checks_registry, claim, confirmations, identity, permissions
 from freehold.admission import checks_custom as custom
 from freehold.admission import checks_postgres as postgres
 from freehold.admission.result import Finding, warning
@@ -78,8 +78,6 @@ SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
     Check(custom.login_allowed, ProviderConfigSpec),
     Check(checks.references_enabled, Kind),
     Check(checks.signature_unchanged, Kind, update=True, if_exists=True, costly=True),
-    Check(checks.recreation_confirmed, Kind, update=True, if_exists=True, costly=True),
-    Check(custom.update_allowed, CustomKind, update=True),
     Check(checks.fields_renderable, Kind, costly=True),
     Check(checks.changes_effective, Kind, update=True, advisory=True, if_exists=True, costly=True),
     Check(checks.spec_warnings, advisory=True, costly=True),
@@ -87,14 +85,10 @@ SPEC_CHECKS: tuple[Check[Iterable[Finding]], ...] = (
 )
 """Checks that read nothing."""
 
-_REFERENCE_PERMISSIONS: tuple[Check[AsyncIterator[Finding]], ...] = (
+REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
+    # These two precede any use of a reference, so that a forbidden one reveals neither its target nor that it exists.
     Check(permissions.provider_allows, SnowflakeSpec),
     Check(permissions.references_allowed, Kind),
-)
-"""Checks that precede any use of a reference, so that a forbidden one reveals neither its target nor that it exists."""
-
-REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
-    *_REFERENCE_PERMISSIONS,
     Check(checks.names_valid, Kind),
     Check(permissions.objects_allowed, SnowflakeSpec),
     Check(checks_registry.registry_untouched, SnowflakeSpec),
@@ -115,6 +109,8 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
 
 CLAIM_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(identity.role_unchanged, Kind, update=True, advisory=True),
+    Check(confirmations.change_confirmed, Kind, update=True, advisory=True, costly=True),
+    Check(confirmations.custom_change_confirmed, CustomKind, update=True, advisory=True),
     Check(identity.identity_unchanged, Kind, update=True),
     Check(identity.previous_name_allowed, RenamableSpec),
     Check(claim.claims_acquired),
@@ -129,33 +125,22 @@ async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_
     """
     if denials := await _check_async(PERMISSION_CHECKS, subject, advisory=True):
         return denials
-    if defer_large and _is_deferrable(subject):
+    deferred = defer_large and _is_deferrable(subject)
+    if deferred:
         cheap = (each for each in SPEC_CHECKS if not each.costly)
         findings = [warning(DEFERRED), *_check_spec(cheap, subject, advisory=True)]
     else:
         findings = list(_check_spec(SPEC_CHECKS, subject, advisory=True))
-    blocker = _blocker(findings)
     failed = {each.check for each in findings}
     needs_object = failed and any(each.if_exists and each.name in failed for each in SPEC_CHECKS)
-    recreates = blocker and blocker.check == checks.recreation_confirmed.__name__
     if needs_object and subject.old and not await identity.object_exists(subject, subject.old, store):
         findings = list(_check_spec((each for each in SPEC_CHECKS if not each.if_exists), subject, advisory=True))
-    elif recreates and subject.old and (finding := await _follows_rename(subject, subject.old, store)):
-        others = (each for each in SPEC_CHECKS if each.run is not checks.recreation_confirmed)
-        findings = [replace(finding, check=findings[-1].check), *_check_spec(others, subject, advisory=True)]
     if not _blocker(findings):
         findings += await _check_async(REFERENCE_CHECKS, subject, advisory=True)
     if not _blocker(findings) and not any(each.final for each in findings):
-        findings += await _check_async(CLAIM_CHECKS, subject, claim.Claims(store, dry_run, defer_large), advisory=True)
+        due = (each for each in CLAIM_CHECKS if not (deferred and each.costly))
+        findings += await _check_async(due, subject, claim.Claims(store, dry_run, defer_large), advisory=True)
     return findings
-
-
-async def _follows_rename(subject: AnySubject, old: AnySubject, store: ClaimStore) -> Finding | None:
-    """Return `identity.follows_rename`, which resolves both versions, or None if one has a forbidden reference."""
-    for each in (subject, old):
-        if await _check_async(_REFERENCE_PERMISSIONS, each, advisory=False):
-            return None
-    return await identity.follows_rename(subject, old, store)
 
 
 def _is_deferrable(subject: AnySubject) -> bool:

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from freehold.base.identity import HASH_LENGTH
-
 # Finalizers
 
 FINALIZER = "freehold.dev/claim"
@@ -21,10 +19,8 @@ ABANDON = "freehold.dev/abandon-on-delete"
 """If "true", a resource that is being deleted is finalized without dropping its object."""
 FORCE_DESTROY = "freehold.dev/force-destroy"
 """If "true", the object is dropped even if it has contents or dependents."""
-FORCE_NEW_ANNOTATION = "freehold.dev/force-new"
-"""Annotation that allows one recreation of the object. Its value is the hash of the spec that requires it."""
-CONFIRM_CHANGE = "freehold.dev/confirm-change"
-"""Annotation that allows changes that cost data or money. Its value is the hash of the spec that makes them."""
+CONFIRM = "freehold.dev/confirm"
+"""Allows one recreation of the object, or one change that costs data or money. Its value is a token from a message."""
 TRANSFER_ANNOTATION = "freehold.dev/transfer-to"
 """Annotation on a holder with the namespace/name of its transfer target, a resource of the same kind. On a Namespace,
 its value is another namespace, whose resources are the transfer targets for all objects.
@@ -121,8 +117,7 @@ USER_ANNOTATIONS = (
     RECONCILE_NOW,
     ABANDON,
     FORCE_DESTROY,
-    FORCE_NEW_ANNOTATION,
-    CONFIRM_CHANGE,
+    CONFIRM,
     TRANSFER_ANNOTATION,
     TRANSFER_FROM_ANNOTATION,
     REPLACES_ANNOTATION,
@@ -159,12 +154,6 @@ KNOWN_ANNOTATIONS = frozenset(
 def is_abandoned(annotations: Mapping[str, str]) -> bool:
     """Return True if the abandon-on-delete annotation requests that the object be kept."""
     return annotations.get(ABANDON) == "true"
-
-
-def force_new_hash(annotations: Mapping[str, str]) -> str | None:
-    """Return the value of the force-new annotation. Claims record it, so one that is longer than a hash is ignored."""
-    value = annotations.get(FORCE_NEW_ANNOTATION)
-    return value if len(value or "") <= HASH_LENGTH else None
 
 
 def is_force_destroy(annotations: Mapping[str, str]) -> bool:

@@ -151,14 +151,14 @@ class Reason(StrEnum):
     """A name, a reference or the ProviderConfig resolves to a different object than the claimed one, so no statement is
     sent. Remedy: Edit the spec to resolve to the claimed object. For another object, add another resource."""
     IMMUTABLE_FIELD = "ImmutableField"
-    """Snowflake cannot alter a changed field. Remedy: Revert it, or set `freehold.dev/force-new` to the hash in the
+    """Snowflake cannot alter a changed field. Remedy: Revert it, or set `freehold.dev/confirm` to the token in the
     message to drop and recreate the object."""
     DESTRUCTIVE_CHANGE = "DestructiveChange"
     """The change would lose data. Remedy: Revert it, or confirm it as the message describes, for example with
     `droppedColumns`."""
     CONFIRMATION_REQUIRED = "ConfirmationRequired"
     """The change costs data or money, such as a full refresh or a failover. Remedy: Revert it, or set
-    `freehold.dev/confirm-change` to the hash in the message."""
+    `freehold.dev/confirm` to the token in the message."""
     VALIDATION_FAILED = "ValidationFailed"
     """The manifest is invalid. Remedy: Correct the field named in the message."""
     DELETE_BLOCKED = "DeleteBlocked"

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from inspect import cleandoc
 from typing import Any
 
-from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM
 from freehold.api.common import UNOBSERVED_GENERATION
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Resource, Rule
@@ -15,12 +15,12 @@ from freehold.snowflake.model.property import Change, spec_fields
 _OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discriminator"})
 """JSON Schema keywords that are omitted from a structural schema. The API server rejects unknown fields itself."""
 
-_FORCE_NEW_HINT = f"the {FORCE_NEW_ANNOTATION} annotation, which drops and recreates the object."
+_RECREATE_HINT = f"the {CONFIRM} annotation, and drops and recreates the object."
 _CHANGE_NOTES = {
     Change.IDENTITY: "Once the object exists, an edit must resolve to the same object.",
-    Change.RECREATE: f"Changing it requires {_FORCE_NEW_HINT}",
+    Change.RECREATE: f"Changing it requires {_RECREATE_HINT}",
 }
-_CONDITIONAL_RECREATE_NOTE = f"Some changes require {_FORCE_NEW_HINT}"
+_CONDITIONAL_RECREATE_NOTE = f"Some changes require {_RECREATE_HINT}"
 _IMMUTABLE_HINT = "to change it, create a new resource"
 
 
@@ -99,7 +99,7 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
         elif each.property.recreate_when is not None:
             node["description"] += f" {_CONDITIONAL_RECREATE_NOTE}"
         if each.property.cost:
-            node["description"] += f" A change that costs data or money requires the {CONFIRM_CHANGE} annotation."
+            node["description"] += f" A change that costs data or money requires the {CONFIRM} annotation."
         if each.property.immutable:
             _add_rules(node, [Rule("self == oldSelf", f"{each.name} is immutable; {_IMMUTABLE_HINT}")])
             if each.name not in node_schema.get("required", ()):

@@ -54,12 +54,10 @@ class PrepareError(Exception):
 class PreparedSpec:
     """A spec that is ready for planning, with the names of referenced objects and the values of Secrets filled in.
 
-    `spec_hash` covers the spec as written, because the webhook sees only that form. `field_hashes` cover the resolved
-    values.
+    `field_hashes` cover the resolved values.
     """
 
     spec: SnowflakeSpec
-    spec_hash: str
     field_hashes: Mapping[str, str]
     detail_queries: frozenset[str]
 
@@ -75,7 +73,6 @@ async def prepare_spec(
     Raises:
         PrepareError: A referenced resource has no resolvable name, or a name or value is invalid for its field.
     """
-    spec_hash = await without_blocking(partial(hashes.spec_hash, kind, spec), spec)
     references = await without_blocking(partial(find_references, spec, namespace), spec)
     if names := {ref.field: await _name_parts(ref, reader) for ref in references}:
         spec = with_resolved_names(spec, names)
@@ -89,7 +86,7 @@ async def prepare_spec(
             raise PrepareError(Reason.DEPENDENCY_NOT_READY, str(error)) from None
     field_hashes = await without_blocking(partial(hashes.field_hashes, kind, spec), spec)
     queries = await without_blocking(partial(required_detail_queries, kind, spec, tracked), spec)
-    return PreparedSpec(spec, spec_hash, field_hashes, queries)
+    return PreparedSpec(spec, field_hashes, queries)
 
 
 async def _name_parts(ref: ResourceRef, reader: DependencyReader) -> tuple[str, ...]:

@@ -61,8 +61,8 @@ class Holder(Model):
     uid: str
     """UID of the holder. Informational only: a resource that is deleted and applied again is the same holder."""
     since: datetime | None = None
-    """Time at which the holder last changed or renamed the object, on the API server's clock. Unset for the first
-    holder, whose time is the Claim's creationTimestamp.
+    """Time at which the holder last changed, or the Claim followed a rename, on the API server's clock. Unset for the
+    first holder, whose time is the Claim's creationTimestamp.
     """
 
     @classmethod
@@ -137,10 +137,6 @@ class OwnershipProof(Proof):
     """True if a namespace adopted the object with its own credentials, whose role does not own it, or if the name
     changed while the object was missing. Such a claim has no effect on other namespaces, except that it reserves the
     name. It is removed once the role owns the object.
-    """
-    force_new: str | None = None
-    """Value of the resource's freehold.dev/force-new annotation when the object was created. Marks that request as
-    completed.
     """
 
 
@@ -279,8 +275,8 @@ class LifecycleRecord(OwningRecord):
     create_attempt: CreateAttempt | None = None
     """The latest attempt to create the object."""
     intent: Intent | None = None
-    """A destructive statement on the owned object. Written before it is sent. RECREATE is a DROP followed by a CREATE.
-    DISABLE disables an object that is kept.
+    """A destructive statement on the owned object. Written before it is sent. RECREATE is a CREATE OR REPLACE,
+    or a DROP followed by a CREATE. DISABLE disables an object that is kept.
     """
     suspended: tuple[str, ...] | None = None
     """Quoted names of the objects that were suspended for a change and must be resumed, whether or not it succeeds.
@@ -293,6 +289,10 @@ class LifecycleRecord(OwningRecord):
     created_fields: CreatedFields | None = None
     """Written with the first create attempt, so that a field that is removed from the spec after a crash is reset.
     The first edit of the spec clears it.
+    """
+    confirmed_at: datetime | None = None
+    """Time of the last confirmed change, adoption or restore, on the API server's clock. Only a later token in the
+    annotation freehold.dev/confirm is valid.
     """
 
     def created_by(self, holder_uid: str, current_hash: str = "") -> Mapping[str, str] | None:
@@ -350,6 +350,10 @@ class ObjectRecord(LifecycleRecord):
     disabled: bool | None = None
     """True if Freehold disabled the user when its holder was deleted. Written before the statement. The next holder
     enables the user again, unless its spec disables it.
+    """
+    used_entries: tuple[str, ...] | None = None
+    """Hashes of the entries of spec.droppedColumns that have acted, or that the spec had at an adoption or a restore.
+    They do not act again.
     """
     undeclared_since: dict[str, datetime] | None = None
     """Time at which each undeclared grant of a role was first seen, on the API server's clock, by the hash of the
@@ -487,8 +491,6 @@ class ScriptProof(Proof):
 
     statements: tuple[str, ...] | None = None
     """Hashes of the executed statements. Unset for an adoption."""
-    force_new: str | None = None
-    """Value of the resource's freehold.dev/force-new annotation at that time. Marks that request as completed."""
 
 
 class ScriptProgress(Model):
@@ -519,6 +521,10 @@ class ScriptRecord(OwningRecord):
     """Progress of statements that are run one at a time. Unset once all have completed."""
     rerun: bool | None = None
     """True while the statements are being reverted, so that a changed script can run."""
+    confirmed_at: datetime | None = None
+    """Time of the last confirmed change or restore, on the API server's clock. Only a later token in the annotation
+    freehold.dev/confirm is valid.
+    """
 
     @property
     def in_flight(self) -> bool:

@@ -13,6 +13,7 @@ from datetime import datetime
 from enum import Enum
 
 from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
+from freehold.claims.confirmation import with_tokens_used
 from freehold.claims.model import Claim, ClaimSpec, Holder, Released
 from freehold.claims.rules import transfer_claim
 from freehold.claims.store import HolderState
@@ -172,6 +173,6 @@ def bind(claim: Claim, released: Released, successor: Holder, namespace_uid: str
     spec = pass_on(claim, successor, now, None)
     moved = successor.namespace != claim.spec.holder.namespace
     if not moved and not released.is_from(namespace_uid):
-        spec = spec.as_adopted()
+        spec = with_tokens_used(spec.as_adopted(), now)
     changes = {"namespace_uid": namespace_uid, "transfer_to": None if moved else released.transfer_to}
     return spec.model_copy(update={"released": released.model_copy(update=changes)})

@@ -1,10 +1,9 @@
-"""Tests of updates with CREATE OR ALTER and of recreation with the force-new annotation."""
+"""Tests of updates with CREATE OR ALTER and of recreation with a confirmation."""
 
 from __future__ import annotations
 
-import re
-
 from freehold_devstack.base.processes import wait_until
+from tests.harness.claim_records import offered_token
 from tests.harness.tenants.tenant import DEADLINE, Tenant
 
 CREATE_OR_ALTER = {"managementPolicies": {"createOrAlter": True}}
@@ -16,8 +15,7 @@ def test_recreation_is_blocked_by_declared_children(tenant: Tenant, name: str) -
     tenant.wait_ready("schema", "s")
     tenant.apply("Database", "db", spec={"name": name, "transient": True})
     (message,) = tenant.wait_for_reason("database", "db", "ImmutableField")
-    (force_new_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", message)
-    annotations = {"freehold.dev/force-new": force_new_hash}
+    annotations = {"freehold.dev/confirm": offered_token(message)}
     tenant.apply("Database", "db", spec={"name": name, "transient": True}, annotations=annotations)
     (message,) = tenant.wait_for_reason("database", "db", "DeleteBlocked")
     assert f"Schema {tenant.namespace}/s" in message

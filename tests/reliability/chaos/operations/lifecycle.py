@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
-from functools import partial
-
 from tests.harness import sample_manifests
+from tests.harness.claim_records import offered_token
 from tests.harness.polling import until
 from tests.reliability.chaos.case import CrashCase
 from tests.reliability.chaos.operations.operation import (
@@ -43,9 +41,13 @@ async def _request_costly_change(case: CrashCase) -> None:
     await until(lambda: case.has_reason("a", "ConfirmationRequired"), "the change to be held back")
 
 
-async def _confirm(case: CrashCase, annotation: str) -> None:
-    (spec_hash,) = re.findall(rf"freehold.dev/{annotation}=(\w+)", case.ready_condition()[1])
-    await case.annotate("a", annotation, spec_hash)
+async def _confirm(case: CrashCase) -> None:
+    await case.annotate("a", "confirm", offered_token(case.ready_condition()[1]))
+
+
+async def _confirm_recreation(case: CrashCase) -> None:
+    case.applied["a"].forced = True
+    await _confirm(case)
 
 
 async def _prepare_transfer(case: CrashCase) -> None:
@@ -76,15 +78,15 @@ OPERATIONS = (
     CrashOperation("update", _update, is_available, create, applies_to=lambda each: each.change()),
     CrashOperation(
         "confirm",
-        partial(_confirm, annotation="confirm-change"),
+        _confirm,
         is_available,
         _request_costly_change,
         applies_to=lambda each: any(one.property.cost for one in each.kind.fields if one.name in (each.change() or ())),
         sends_once=True,
     ),
     CrashOperation(
-        "force-new",
-        partial(_confirm, annotation="force-new"),
+        "recreate",
+        _confirm_recreation,
         is_available,
         _change_immutable_field,
         applies_to=lambda each: not each.kind.has_bindings and sample_manifests.recreating_change(each.kind),

@@ -67,7 +67,7 @@ OPERATIONS = (
     _marked("create", ("Warehouse", "Table"), _ALSO_REPLACED),
     _marked("adopt", ("Warehouse",)),
     _marked("rename", ("Warehouse", "Table"), _ALSO_REPLACED),
-    _marked("force-new", ("Warehouse",)),
+    _marked("recreate", ("Warehouse",)),
     _marked("transfer", ("Warehouse",)),
     _marked("orphan", ("Table",)),
     _marked("bind", ("Table",)),

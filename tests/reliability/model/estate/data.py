@@ -145,7 +145,7 @@ class DataInvariant:
         write, sender = request.write, request.sender
         own = self.managed.get(sender.uid)
         # Freehold looks only for tables, roles and users under another name.
-        is_lost = own in self.displaced and (own not in self.renamed or get_annotation(sender, "force-new"))
+        is_lost = own in self.displaced and (own not in self.renamed or get_annotation(sender, "confirm"))
         assert is_lost or own not in after.objects.values(), f"{write} was sent although the resource manages {own}"
         previous = request.snapshot.objects.get(
             (instance.type, (*instance.parts[:-1], sender.spec.get("previousName", "")))
@@ -154,8 +154,8 @@ class DataInvariant:
 
     def _check_dropped(self, request: Request, instance: Instance) -> None:
         write, sender = request.write, request.sender
-        requested = request.policy == "Delete" if sender.deleting else get_annotation(sender, "force-new")
-        assert requested, f"{write} drops {instance} without Delete or force-new"
+        requested = request.policy == "Delete" if sender.deleting else get_annotation(sender, "confirm")
+        assert requested, f"{write} drops {instance} without Delete or a confirmation"
         assert self._may_manage(sender, instance), f"{write} drops {instance} of another namespace"
         if instance.type == file_of(sender.key):
             ours = instance in self.namespaces or sender.uid in self.adopters

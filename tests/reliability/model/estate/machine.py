@@ -296,12 +296,12 @@ class EstateMachine(ModelMachine):
     @rule(confirmed=st.booleans(), then=activities)
     @_recorded
     def recreate_table(self, confirmed: bool, then: Activity) -> None:
-        """Change a field that needs a new table, with or without force-new."""
+        """Change a field that needs a new table, with or without a confirmation."""
         webhook, self._webhook = self._webhook, False
         self._commit({"table": {"transient": not self._head.files["table"].transient}}, IDLE)
         self._webhook = webhook
         if confirmed:
-            self.env.users.confirm_force_new(self._head.key("table"))
+            self.env.users.confirm_recreation(self._head.key("table"))
         self._act(then)
 
     @precondition(_has_grants)

@@ -9,8 +9,9 @@ from unittest.mock import AsyncMock, patch
 
 from freehold.admission.grant_rules import declared_rule
 from freehold.claims import succession
+from freehold.claims.confirmation import Tokens
 from freehold.snowflake.observer import preflight
-from freehold.snowflake.planner import decide, decide_deletion
+from freehold.snowflake.planner import decide_deletion
 from freehold.snowflake.planner.grants import decision, instances
 from freehold_controllers.snowflake.managed import delete, rename
 from freehold_controllers.snowflake.managed.grants import handler
@@ -27,7 +28,7 @@ def _skipped(owner: object, name: str) -> Callable[[], AbstractContextManager[An
 MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "data is dropped by default": _returning(decide_deletion, "_default_retention_reason", None),
     "contents are dropped without force-destroy": _skipped(preflight, "check_contents"),
-    "a table is recreated without force-new": _returning(decide, "_force_new_pending", value=True),
+    "a table is recreated without a confirmation": _returning(Tokens, "confirms", value=True),
     "the grace period is skipped": _returning(delete, "check_grace_period", None),
     "any namespace binds to a Released claim": _returning(succession, "bind_denial", None),
     "claims do not follow a rename": _skipped(rename, "follow_renames"),

@@ -37,13 +37,13 @@ def remove_around(change: str) -> Step:
 
 
 SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
-    "data is dropped by default": ("without Delete or force-new", [begin(), remove(TABLE)]),
+    "data is dropped by default": ("without Delete or a confirmation", [begin(), remove(TABLE)]),
     "contents are dropped without force-destroy": (
         "without force-destroy",
         [begin(default="Delete"), remove(TABLE, SCHEMA)],
     ),
-    "a table is recreated without force-new": (
-        "without Delete or force-new",
+    "a table is recreated without a confirmation": (
+        "without Delete or a confirmation",
         [begin(), step("recreate_table", confirmed=False, then=SETTLE)],
     ),
     "the grace period is skipped": (

@@ -8,13 +8,14 @@ from typing import Any
 
 from freehold.admission.subject import Subject
 from freehold.admission.validate import spec_error
-from freehold.api.annotations import CONFIRM_CHANGE
+from freehold.api.annotations import CONFIRM
 from freehold.api.reasons import Reason
 from freehold.base.sql import MASK
 from freehold.kube.objects import Object
 from freehold_cli.plan.manifests import check_manifest
 from freehold_cli.plan.output import PlanAction, PlanEntry
 from freehold_devstack.snowflake.engine.state import StateLine
+from tests.harness.claim_records import offered_token
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 from tests.reliability.properties.lifecycles import Lifecycle
@@ -51,8 +52,8 @@ class PlannedLifecycle(Lifecycle):
         self._env.accounts.restore(accounts)
         tree = {**tree, "managementPolicies": {**tree.get("managementPolicies", {}), "adoptionPolicy": "adopt"}}
         problem, written = await self._reconcile(tree)
-        if confirmation := re.search(rf"{re.escape(CONFIRM_CHANGE)}=(\w+)", problem):
-            problem, _ = await self._reconcile(tree, annotations={CONFIRM_CHANGE: confirmation[1]})
+        if problem.startswith("ConfirmationRequired"):
+            problem, _ = await self._reconcile(tree, annotations={CONFIRM: offered_token(problem)})
             assert "if it is corrected" not in problem, "the confirmed change is reported as drift"
         elif problem and not written:
             assert await self._reconcile(tree) == (problem, []), "a retry has another result"

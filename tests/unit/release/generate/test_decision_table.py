@@ -33,7 +33,6 @@ from release.generate.decision_table import (
     OBSERVED_STATES,
     PAGE,
     RECONCILE_CASES,
-    SPEC_HASH,
     build_input,
     page,
 )
@@ -97,10 +96,10 @@ def test_missing_data_is_recreated_only_by_policy_or_after_own_drop() -> None:
             )
 
 
-def test_recreation_requires_matching_force_new_hash() -> None:
+def test_recreation_requires_a_valid_token() -> None:
     for inputs, state in STAYING:
         if isinstance(decide(inputs, state), Recreate):
-            assert inputs.force_new_hash == inputs.spec_hash == SPEC_HASH
+            assert inputs.tokens.valid(inputs.claim)
             assert inputs.claim is not None
             assert inputs.claim.ownership is not None
             assert inputs.claim.ownership.origin == "created" or not inputs.kind.holds_data

@@ -37,6 +37,7 @@ from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReco
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
+from tests.harness.claim_records import offered_token
 from tests.harness.fakes.cnpg.world import PostgresWorld
 from tests.harness.fakes.reconciler import ACCOUNT, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
@@ -172,7 +173,7 @@ CASES = {
         reason="IdentityChanged", old=FUNCTION, same_text=False,
     ),
     "immutable field changed": Case(
-        "recreation_confirmed", "Database", {**DATABASE, "transient": True}, reason="ImmutableField",
+        "change_confirmed", "Database", {**DATABASE, "transient": True}, ALLOWED, reason="ImmutableField",
         old={**DATABASE, "transient": False}, same_text=False,
     ),
     "invalid name in a field": Case("fields_renderable", "Warehouse", UNRENDERABLE),
@@ -341,7 +342,8 @@ CASES = {
         policy=replace(POLICY, scripts=ScriptPolicy.parse("GRANT", "", enabled=True)),
     ),
     "statement changed": Case(
-        "update_allowed", "SQLStatement", {"execute": "SELECT 2"}, reason="ImmutableField", old=STATEMENT
+        "custom_change_confirmed", "SQLStatement", {"execute": "SELECT 2"}, ALLOWED, reason="ImmutableField",
+        old=STATEMENT, same_text=False,
     ),
     "statement as another role": Case(
         "objects_allowed", "SQLStatement", {**STATEMENT, "useRole": "OTHER"}, reason="RoleNotAllowed"
@@ -542,9 +544,11 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
         )
         assert text in "; ".join(each.message for each in explained.findings)
         if (entries := await site.plan(new)) is not None:
-            denied = case.outcome is not ALLOWED and not case.pending
+            unconfirmed = case.check == "change_confirmed"
+            denied = unconfirmed or (case.outcome is not ALLOWED and not case.pending)
             assert any(each.action is PlanAction.DENY for each in entries) is denied
             assert text in "; ".join(part for each in entries for part in (each.reason, *each.notes))
+            assert not unconfirmed or offered_token(entries[0].reason)
             assert not case.reason or any(each.action.is_change for each in entries) is bool(case.pending)
 
     if case.reason is not None:

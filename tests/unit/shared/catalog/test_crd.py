@@ -95,10 +95,10 @@ def test_descriptions_mark_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
     assert fields["name"]["description"].endswith("an edit must resolve to the same object.")
     assert _schema(PROVIDER_CONFIG)["properties"]["spec"]["properties"]["user"]["description"].endswith("Immutable.")
-    force_new_note = "the freehold.dev/force-new annotation, which drops and recreates the object."
-    assert fields["transient"]["description"].endswith(f"Changing it requires {force_new_note}")
+    note = "the freehold.dev/confirm annotation, and drops and recreates the object."
+    assert fields["transient"]["description"].endswith(f"Changing it requires {note}")
     sizes = _schema(KINDS["Warehouse"].resource)["properties"]["spec"]["properties"]
-    assert sizes["warehouseType"]["description"].endswith(f"Some changes require {force_new_note}")
+    assert sizes["warehouseType"]["description"].endswith(f"Some changes require {note}")
     assert "change" not in sizes["comment"]["description"]
 
 

@@ -107,8 +107,8 @@ spec:
                   since:
                     format: date-time
                     type: string
-                    description: Time at which the holder last changed or renamed the object, on the API server's clock. Unset
-                      for the first holder, whose time is the Claim's creationTimestamp.
+                    description: Time at which the holder last changed, or the Claim followed a rename, on the API server's
+                      clock. Unset for the first holder, whose time is the Claim's creationTimestamp.
                 required:
                 - group
                 - kind
@@ -149,10 +149,6 @@ spec:
                         description: True if a namespace adopted the object with its own credentials, whose role does not
                           own it, or if the name changed while the object was missing. Such a claim has no effect on other
                           namespaces, except that it reserves the name. It is removed once the role owns the object.
-                      forceNew:
-                        type: string
-                        description: Value of the resource's freehold.dev/force-new annotation when the object was created.
-                          Marks that request as completed.
                       redefinition:
                         description: A CREATE OR ALTER whose result was not observed yet. An object with this owner and definition,
                           created in this period, is the same object.
@@ -228,8 +224,8 @@ spec:
                     - RECREATE
                     - DISABLE
                     type: string
-                    description: A destructive statement on the owned object. Written before it is sent. RECREATE is a DROP
-                      followed by a CREATE. DISABLE disables an object that is kept.
+                    description: A destructive statement on the owned object. Written before it is sent. RECREATE is a CREATE
+                      OR REPLACE, or a DROP followed by a CREATE. DISABLE disables an object that is kept.
                   suspended:
                     items:
                       type: string
@@ -263,10 +259,21 @@ spec:
                     - holderUID
                     - appliedHash
                     type: object
+                  confirmedAt:
+                    format: date-time
+                    type: string
+                    description: Time of the last confirmed change, adoption or restore, on the API server's clock. Only a
+                      later token in the annotation freehold.dev/confirm is valid.
                   disabled:
                     type: boolean
                     description: True if Freehold disabled the user when its holder was deleted. Written before the statement.
                       The next holder enables the user again, unless its spec disables it.
+                  usedEntries:
+                    items:
+                      type: string
+                    type: array
+                    description: Hashes of the entries of spec.droppedColumns that have acted, or that the spec had at an
+                      adoption or a restore. They do not act again.
                   undeclaredSince:
                     type: object
                     description: Time at which each undeclared grant of a role was first seen, on the API server's clock,
@@ -307,10 +314,6 @@ spec:
                         description: True if a namespace adopted the object with its own credentials, whose role does not
                           own it, or if the name changed while the object was missing. Such a claim has no effect on other
                           namespaces, except that it reserves the name. It is removed once the role owns the object.
-                      forceNew:
-                        type: string
-                        description: Value of the resource's freehold.dev/force-new annotation when the object was created.
-                          Marks that request as completed.
                       valueHashes:
                         items:
                           type: string
@@ -368,8 +371,8 @@ spec:
                     - RECREATE
                     - DISABLE
                     type: string
-                    description: A destructive statement on the owned object. Written before it is sent. RECREATE is a DROP
-                      followed by a CREATE. DISABLE disables an object that is kept.
+                    description: A destructive statement on the owned object. Written before it is sent. RECREATE is a CREATE
+                      OR REPLACE, or a DROP followed by a CREATE. DISABLE disables an object that is kept.
                   suspended:
                     items:
                       type: string
@@ -403,6 +406,11 @@ spec:
                     - holderUID
                     - appliedHash
                     type: object
+                  confirmedAt:
+                    format: date-time
+                    type: string
+                    description: Time of the last confirmed change, adoption or restore, on the API server's clock. Only a
+                      later token in the annotation freehold.dev/confirm is valid.
                 type: object
               grant:
                 description: Record of a grant rule.
@@ -524,10 +532,6 @@ spec:
                           type: string
                         type: array
                         description: Hashes of the executed statements. Unset for an adoption.
-                      forceNew:
-                        type: string
-                        description: Value of the resource's freehold.dev/force-new annotation at that time. Marks that request
-                          as completed.
                     required:
                     - origin
                     - role
@@ -567,6 +571,11 @@ spec:
                   rerun:
                     type: boolean
                     description: True while the statements are being reverted, so that a changed script can run.
+                  confirmedAt:
+                    format: date-time
+                    type: string
+                    description: Time of the last confirmed change or restore, on the API server's clock. Only a later token
+                      in the annotation freehold.dev/confirm is valid.
                 type: object
               postgres:
                 description: Record of a CloudNativePG Cluster, or of a database or role in it.

@@ -242,8 +242,8 @@ spec:
                 maxLength: 2048
                 pattern: ^https?://\S+$
                 type: string
-                description: URL at which Snowflake obtains access tokens. Some changes require the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: URL at which Snowflake obtains access tokens. Some changes require the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               oauthClientAuthMethod:
                 enum:
                 - CLIENT_SECRET_BASIC
@@ -293,8 +293,8 @@ spec:
                 maxLength: 2048
                 pattern: ^https?://\S+$
                 type: string
-                description: URL at which a user authorizes the client. Some changes require the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: URL at which a user authorizes the client. Some changes require the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               oauthAllowedScopes:
                 items:
                   maxLength: 2048
@@ -303,8 +303,8 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: Scopes that secrets can request. Some changes require the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Scopes that secrets can request. Some changes require the freehold.dev/confirm annotation, and
+                  drops and recreates the object.
             required:
             - name
             - oauthClientId

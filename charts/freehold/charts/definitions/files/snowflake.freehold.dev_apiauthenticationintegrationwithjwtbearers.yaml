@@ -240,8 +240,8 @@ spec:
                 maxLength: 2048
                 pattern: ^https?://\S+$
                 type: string
-                description: URL at which Snowflake obtains access tokens. Some changes require the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: URL at which Snowflake obtains access tokens. Some changes require the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               oauthClientAuthMethod:
                 enum:
                 - CLIENT_SECRET_BASIC
@@ -296,8 +296,8 @@ spec:
                 maxLength: 2048
                 pattern: ^https?://\S+$
                 type: string
-                description: URL of the service's authorization endpoint. Some changes require the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: URL of the service's authorization endpoint. Some changes require the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
             required:
             - name
             - oauthClientId

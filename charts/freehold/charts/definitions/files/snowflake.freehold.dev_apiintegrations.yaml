@@ -243,8 +243,8 @@ spec:
                 type: boolean
                 default: true
               apiProvider:
-                description: Type of the gateway, or git_https_api for Git. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Type of the gateway, or git_https_api for Git. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 enum:
                 - aws_api_gateway
                 - aws_private_api_gateway
@@ -334,7 +334,7 @@ spec:
                 description: References to secret resources. Alternative to allowedAuthenticationSecrets.
               apiUserAuthentication:
                 description: Lets each user sign in to the Git service, instead of using a secret. Changing it requires the
-                  freehold.dev/force-new annotation, which drops and recreates the object.
+                  freehold.dev/confirm annotation, and drops and recreates the object.
                 properties:
                   type:
                     description: Snowflake's GitHub App, or an OAuth application of your own.
@@ -359,7 +359,7 @@ spec:
                     description: Client ID of the application.
                   clientSecret:
                     description: Secret key that contains the client secret. ALTER API INTEGRATION cannot change it. After
-                      the Secret changes, the resource reports ImmutableField until force-new recreates the integration.
+                      the Secret changes, the resource reports ImmutableField until the recreation of the integration is confirmed.
                     properties:
                       name:
                         description: Name of the Secret.

@@ -242,8 +242,7 @@ spec:
                 default: true
               catalogSource:
                 description: 'Type of the catalog: AWS Glue, files in object storage, Snowflake Open Catalog (POLARIS), or
-                  Iceberg REST. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the
-                  object.'
+                  Iceberg REST. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.'
                 enum:
                 - GLUE
                 - OBJECT_STORE
@@ -251,8 +250,8 @@ spec:
                 - ICEBERG_REST
                 type: string
               tableFormat:
-                description: Format of the tables. DELTA requires OBJECT_STORE. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Format of the tables. DELTA requires OBJECT_STORE. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 enum:
                 - ICEBERG
                 - DELTA
@@ -262,29 +261,29 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Default namespace of the tables. Not for OBJECT_STORE. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Default namespace of the tables. Not for OBJECT_STORE. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               glueAWSRoleARN:
                 maxLength: 2048
                 pattern: ^arn:aws(-[a-z]+)*:iam::[0-9]{12}:role/[\w+=,.@/-]+$
                 type: string
                 description: ARN of the IAM role that can read the Glue catalog. It must trust the IAM user in status.outputs.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               glueCatalogID:
                 maxLength: 1024
                 pattern: ^[^\s,{}\[\]]+$
                 type: string
-                description: ID of the AWS account that has the Glue catalog. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: ID of the AWS account that has the Glue catalog. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               glueRegion:
                 maxLength: 64
                 pattern: ^[^\s,{}\[\]]+$
                 type: string
                 description: AWS region of the Glue catalog. Defaults to the account's region, if that is on AWS. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               restConfig:
-                description: Endpoint of the catalog. Required for POLARIS and ICEBERG_REST. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Endpoint of the catalog. Required for POLARIS and ICEBERG_REST. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 properties:
                   catalogURI:
                     description: URL of the catalog's REST API.

@@ -237,8 +237,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Native App that has exclusive use of the pool. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Native App that has exclusive use of the pool. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               minNodes:
                 description: Minimum number of nodes. They are billed unless the pool is suspended.
                 maximum: 10000
@@ -253,7 +253,7 @@ spec:
                 format: int64
               instanceFamily:
                 description: Machine type, such as CPU_X64_XS. SHOW COMPUTE POOL INSTANCE FAMILIES lists those of the region.
-                  A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                  A change that costs data or money requires the freehold.dev/confirm annotation.
                 maxLength: 64
                 pattern: ^[A-Z][A-Z0-9_]*$
                 type: string
@@ -278,7 +278,7 @@ spec:
                 minLength: 1
                 type: string
                 description: Placement group of the nodes, or DISTRIBUTED to spread them over all groups. A change that costs
-                  data or money requires the freehold.dev/confirm-change annotation.
+                  data or money requires the freehold.dev/confirm annotation.
               backupInstanceFamilies:
                 items:
                   maxLength: 64

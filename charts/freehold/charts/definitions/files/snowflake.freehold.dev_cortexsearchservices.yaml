@@ -293,7 +293,7 @@ spec:
                 type: string
               'on':
                 description: Text column of the query to search, in uppercase. Quote the field name in YAML, where on means
-                  true. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  true. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 255
                 pattern: ^[A-Z_][A-Z0-9_]*$
                 type: string
@@ -306,7 +306,7 @@ spec:
                 minItems: 1
                 type: array
                 description: Text columns that identify a row. They make refreshes faster. A change that costs data or money
-                  requires the freehold.dev/confirm-change annotation.
+                  requires the freehold.dev/confirm annotation.
               attributes:
                 items:
                   maxLength: 255
@@ -315,7 +315,7 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: Columns that searches can filter on. A change that costs data or money requires the freehold.dev/confirm-change
+                description: Columns that searches can filter on. A change that costs data or money requires the freehold.dev/confirm
                   annotation.
               warehouseName:
                 maxLength: 255
@@ -348,7 +348,7 @@ spec:
                 minLength: 1
                 type: string
                 description: Model that computes the embeddings. Defaults to snowflake-arctic-embed-m-v1.5. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
               refreshMode:
                 enum:
                 - FULL
@@ -381,7 +381,7 @@ spec:
                 description: Comment on the service.
               query:
                 description: Query that returns the rows to index. Its column names must not be quoted. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 65536
                 minLength: 1
                 type: string

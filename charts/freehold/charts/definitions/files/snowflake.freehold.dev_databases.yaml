@@ -404,7 +404,7 @@ spec:
               transient:
                 type: boolean
                 description: Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               dropPublicSchemaOnCreation:
                 type: boolean
                 description: Drops the default PUBLIC schema. Applied once, right after the database is created, and only

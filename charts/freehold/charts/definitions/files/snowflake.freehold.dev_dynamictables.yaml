@@ -297,7 +297,7 @@ spec:
               transient:
                 type: boolean
                 description: Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               columns:
                 items:
                   description: A column of a dynamic table.
@@ -374,7 +374,7 @@ spec:
                 minItems: 1
                 type: array
                 description: Columns, one for each column of the query. By default, the query's column names are used. A change
-                  that costs data or money requires the freehold.dev/confirm-change annotation.
+                  that costs data or money requires the freehold.dev/confirm annotation.
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
@@ -441,7 +441,7 @@ spec:
                 - ADAPTIVE
                 type: string
                 description: Refresh mode. With AUTO, the default, Snowflake chooses one whenever the query is applied. A
-                  change that costs data or money requires the freehold.dev/confirm-change annotation.
+                  change that costs data or money requires the freehold.dev/confirm annotation.
               initialize:
                 enum:
                 - ON_CREATE
@@ -557,7 +557,7 @@ spec:
                 minLength: 1
                 type: string
                 description: Condition on the table's columns that selects the rows which refreshes leave unchanged. A change
-                  that costs data or money requires the freehold.dev/confirm-change annotation.
+                  that costs data or money requires the freehold.dev/confirm annotation.
               suspended:
                 type: boolean
                 description: Suspends refreshes, also of downstream tables. Snowflake suspends a table after repeated failures,
@@ -565,7 +565,7 @@ spec:
               query:
                 description: Query that defines the table. A change needs confirmation, and keeps grants, policies and tags.
                   New columns must come last. To reorder columns, list them in columns, which requires recreation. A change
-                  that costs data or money requires the freehold.dev/confirm-change annotation.
+                  that costs data or money requires the freehold.dev/confirm annotation.
                 maxLength: 1000000
                 minLength: 1
                 type: string

@@ -321,17 +321,17 @@ spec:
                 minItems: 1
                 type: array
                 description: Arguments, in order. Defaults to none. Different argument types require a separate resource.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               returnType:
-                description: Data type of the result. Changing it requires the freehold.dev/force-new annotation, which drops
+                description: Data type of the result. Changing it requires the freehold.dev/confirm annotation, and drops
                   and recreates the object.
                 maxLength: 65536
                 minLength: 1
                 type: string
               returnNullValues:
                 type: boolean
-                description: Allows the result to be NULL. Defaults to true. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Allows the result to be NULL. Defaults to true. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               nullInputBehavior:
                 enum:
                 - CALLED ON NULL INPUT
@@ -339,14 +339,14 @@ spec:
                 - STRICT
                 type: string
                 description: 'Behavior if an argument is NULL: call the service anyway, or return NULL immediately. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.'
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.'
               returnBehavior:
                 enum:
                 - VOLATILE
                 - IMMUTABLE
                 type: string
                 description: VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               secure:
                 type: boolean
                 description: Hides the URL and the headers from all roles except the owner.
@@ -484,8 +484,8 @@ spec:
                 - name
                 type: object
               url:
-                description: URL of the proxy service and resource. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: URL of the proxy service and resource. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
                 maxLength: 4096
                 pattern: ^https://\S+$
                 type: string

@@ -298,8 +298,8 @@ spec:
                   grants follow. Case-sensitive. It has no effect after the rename.
               url:
                 description: URL of the files, such as s3://bucket/path/, gcs://bucket/path/ or azure://account.blob.core.windows.net/container/.
-                  The storage provider cannot be changed in place. Some changes require the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                  The storage provider cannot be changed in place. Some changes require the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
                 maxLength: 4096
                 pattern: ^((s3|s3gov|s3china|s3compat|gcs)://[^/]|azure://[^/]+/+[^/])
                 type: string
@@ -308,7 +308,7 @@ spec:
                 minLength: 1
                 type: string
                 description: Host of an S3-compatible storage service. For s3compat:// URLs only. Changing it requires the
-                  freehold.dev/force-new annotation, which drops and recreates the object.
+                  freehold.dev/confirm annotation, and drops and recreates the object.
               awsAccessPointArn:
                 maxLength: 2048
                 pattern: ^arn:aws(-[a-z]+)*:s3:[a-z0-9-]*:[0-9]{12}:accesspoint[:/][a-z0-9.-]+$
@@ -481,8 +481,8 @@ spec:
                 description: Accesses the files through private connectivity. With a storage integration, set this on the
                   integration instead.
               directory:
-                description: Directory table, which lists the files on the stage. Some changes require the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Directory table, which lists the files on the stage. Some changes require the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 properties:
                   enable:
                     description: Enables the directory table. Streams on the stage fail without it.
@@ -499,7 +499,7 @@ spec:
                     pattern: ^[^\x00]+$
                     type: string
                     description: Name of the notification integration that reports changes on Google Cloud or Azure. Case-sensitive.
-                      Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                      Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                   notificationIntegrationRef:
                     description: Reference to an inbound QueueNotificationIntegration resource. Alternative to notificationIntegration.
                     properties:
@@ -520,8 +520,8 @@ spec:
                     maxLength: 2048
                     pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
                     type: string
-                    description: ARN of the SNS topic that reports changes on Amazon S3. Changing it requires the freehold.dev/force-new
-                      annotation, which drops and recreates the object.
+                    description: ARN of the SNS topic that reports changes on Amazon S3. Changing it requires the freehold.dev/confirm
+                      annotation, and drops and recreates the object.
                 required:
                 - enable
                 type: object
@@ -561,8 +561,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: Type of the files. Changing it requires the freehold.dev/force-new annotation, which
-                          drops and recreates the object.
+                        description: Type of the files. Changing it requires the freehold.dev/confirm annotation, and drops
+                          and recreates the object.
                         enum:
                         - CSV
                         - JSON

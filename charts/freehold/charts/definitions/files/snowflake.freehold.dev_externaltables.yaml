@@ -340,7 +340,7 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Notification integration for the events of Google Cloud Storage or Azure. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
               integrationRef:
                 description: Reference to a QueueNotificationIntegration resource. Alternative to integration.
                 properties:
@@ -367,13 +367,13 @@ spec:
                 minItems: 1
                 type: array
                 description: Partition columns. Their expressions use METADATA$FILENAME, or METADATA$EXTERNAL_TABLE_PARTITION
-                  with partitionType. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
-                  the object.
+                  with partitionType. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the
+                  object.
               location:
                 maxLength: 2048
                 type: string
                 description: External stage and optional path, as @DATABASE.SCHEMA.STAGE/path/. Case-sensitive. Changing it
-                  requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  requires the freehold.dev/confirm annotation, and drops and recreates the object.
               stageName:
                 maxLength: 1024
                 minLength: 1
@@ -403,7 +403,7 @@ spec:
               partitionType:
                 type: string
                 description: With USER_SPECIFIED, partitions are added manually instead of by a refresh. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
                 enum:
                 - USER_SPECIFIED
               refreshOnCreate:
@@ -418,19 +418,19 @@ spec:
                 maxLength: 4096
                 minLength: 1
                 type: string
-                description: Regular expression that the paths of the files must match. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Regular expression that the paths of the files must match. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               fileFormat:
                 maxLength: 4096
                 type: string
-                description: Type and options of the files, such as TYPE = CSV SKIP_HEADER = 1. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Type and options of the files, such as TYPE = CSV SKIP_HEADER = 1. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               fileFormatName:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Fully qualified name of a file format. Alternative to fileFormat. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Fully qualified name of a file format. Alternative to fileFormat. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               fileFormatRef:
                 description: Reference to a FileFormat resource. Alternative to fileFormat.
                 properties:
@@ -452,11 +452,11 @@ spec:
                 pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
                 type: string
                 description: ARN of the Amazon SNS topic that publishes the events of the S3 bucket. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
               tableFormat:
                 type: string
-                description: Reads a Delta Lake. Snowflake recommends an Iceberg table instead. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Reads a Delta Lake. Snowflake recommends an Iceberg table instead. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 enum:
                 - DELTA
               comment:

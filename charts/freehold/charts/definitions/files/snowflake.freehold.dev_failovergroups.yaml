@@ -250,7 +250,7 @@ spec:
                 minLength: 1
                 type: string
                 description: Primary group, as ORGANIZATION.ACCOUNT.NAME, which must allow this account. Alternative to objectTypes.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               objectTypes:
                 items:
                   enum:
@@ -271,7 +271,7 @@ spec:
                 minItems: 1
                 type: array
                 description: Types of objects to replicate. Removing DATABASES, SHARES or EXTERNAL VOLUMES needs confirmation.
-                  So does adding USERS, ROLES or NETWORK POLICIES. A change that costs data or money requires the freehold.dev/confirm-change
+                  So does adding USERS, ROLES or NETWORK POLICIES. A change that costs data or money requires the freehold.dev/confirm
                   annotation.
               allowedDatabases:
                 items:
@@ -282,7 +282,7 @@ spec:
                 maxItems: 1000
                 type: array
                 description: Databases to replicate. Case-sensitive. Removing one drops it in the target accounts, and needs
-                  confirmation. A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                  confirmation. A change that costs data or money requires the freehold.dev/confirm annotation.
               allowedDatabaseRefs:
                 items:
                   description: Reference to another Freehold resource.
@@ -313,7 +313,7 @@ spec:
                 minItems: 1
                 type: array
                 description: External volumes to replicate. Case-sensitive. Drift is not detected, and a change needs confirmation.
-                  A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                  A change that costs data or money requires the freehold.dev/confirm annotation.
               allowedShares:
                 items:
                   maxLength: 255
@@ -323,7 +323,7 @@ spec:
                 maxItems: 1000
                 type: array
                 description: Shares to replicate. Case-sensitive. Removing one drops it in the target accounts, and needs
-                  confirmation. A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                  confirmation. A change that costs data or money requires the freehold.dev/confirm annotation.
               allowedShareRefs:
                 items:
                   description: Reference to another Freehold resource.
@@ -412,9 +412,9 @@ spec:
                 maxLength: 256
                 minLength: 1
                 type: string
-                description: Arbitrary string, such as a date. Setting or changing it on an existing group makes that the
-                  primary, once. This needs confirmation. A later failover to another account is reported and never reverted.
-                  A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                description: Arbitrary string, such as a date. It declares that the group is the primary. Each failover to
+                  this account needs a new confirmation, so a later failover to another account is reported and never reverted.
+                  A change that costs data or money requires the freehold.dev/confirm annotation.
             required:
             - name
             type: object

@@ -297,8 +297,8 @@ spec:
                 description: Name that the object has now, if name was changed. The object is renamed, and its contents and
                   grants follow. Case-sensitive. It has no effect after the rename.
               type:
-                description: Type of the files. Changing it requires the freehold.dev/force-new annotation, which drops and
-                  recreates the object.
+                description: Type of the files. Changing it requires the freehold.dev/confirm annotation, and drops and recreates
+                  the object.
                 enum:
                 - CSV
                 - JSON

@@ -327,8 +327,8 @@ spec:
                 minItems: 1
                 type: array
                 description: Arguments, in order. Defaults to none. The argument types identify the overload, so different
-                  types require a separate resource. Changing it requires the freehold.dev/force-new annotation, which drops
-                  and recreates the object.
+                  types require a separate resource. Changing it requires the freehold.dev/confirm annotation, and drops and
+                  recreates the object.
               returns:
                 description: 'Return type: a data type, or TABLE (<column> <type>, ...).'
                 maxLength: 65536
@@ -343,7 +343,7 @@ spec:
                 - IMMUTABLE
                 type: string
                 description: VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               logLevel:
                 enum:
                 - TRACE
@@ -392,8 +392,8 @@ spec:
                 description: Comment on the function.
               memoizable:
                 type: boolean
-                description: Caches the results for identical arguments. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Caches the results for identical arguments. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               body:
                 description: SQL expression or query. A table function requires a query.
                 maxLength: 1000000

@@ -291,7 +291,7 @@ spec:
                 type: string
               origin:
                 description: HTTPS URL of the repository, without a user name or password. The API integration must allow
-                  it. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 4096
                 pattern: ^https://[^/@\s]+(/\S*)?$
                 type: string

@@ -301,7 +301,7 @@ spec:
               transient:
                 type: boolean
                 description: Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               columns:
                 items:
                   description: A column of a Snowflake-managed Iceberg table.
@@ -621,11 +621,11 @@ spec:
                 minItems: 1
                 type: array
                 description: Columns that can be dropped, with all their data, once they are no longer listed in columns.
+                  Each entry acts only once, and never if the spec had it when the table was adopted or restored.
                 x-kubernetes-list-type: set
               catalogType:
                 description: 'Source of the table''s metadata: Snowflake (MANAGED), a REST or Glue catalog, or files in the
-                  external volume. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the
-                  object.'
+                  external volume. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.'
                 enum:
                 - MANAGED
                 - REST
@@ -642,21 +642,21 @@ spec:
                 minItems: 1
                 type: array
                 description: Partition transforms, such as REGION, BUCKET(16, ID) or DAY(PLACED_AT). Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
               pathLayout:
                 enum:
                 - FLAT
                 - HIERARCHICAL
                 type: string
                 description: Layout of the data files. HIERARCHICAL writes a folder for each partition. Defaults to FLAT.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               externalVolume:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 description: External volume with the table's files. Defaults to that of the schema, database or account.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               externalVolumeRef:
                 description: Reference to an ExternalVolume. Alternative to externalVolume.
                 properties:
@@ -679,8 +679,8 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Catalog integration. Defaults to SNOWFLAKE for MANAGED, and otherwise to that of the schema,
-                  database or account. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
-                  the object.
+                  database or account. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the
+                  object.
               catalogIntegrationRef:
                 description: Reference to a CatalogIntegration. Alternative to catalog.
                 properties:
@@ -702,7 +702,7 @@ spec:
                 minLength: 1
                 type: string
                 description: Folder of the table's files, relative to the volume. Optional for MANAGED, and required for DELTA_FILES.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               metadataFilePath:
                 maxLength: 1024
                 minLength: 1
@@ -713,14 +713,14 @@ spec:
                 maxLength: 1024
                 minLength: 1
                 type: string
-                description: Name of the table in a REST or GLUE catalog. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Name of the table in a REST or GLUE catalog. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               catalogNamespace:
                 maxLength: 1024
                 minLength: 1
                 type: string
                 description: Namespace of the table in the catalog. Defaults to that of the catalog integration. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               targetFileSize:
                 enum:
                 - AUTO
@@ -758,7 +758,7 @@ spec:
                 - OPTIMIZED
                 type: string
                 description: Encoding of the data files. COMPATIBLE lets other engines read them. Changing it requires the
-                  freehold.dev/force-new annotation, which drops and recreates the object.
+                  freehold.dev/confirm annotation, and drops and recreates the object.
               replaceInvalidCharacters:
                 type: boolean
                 description: Replaces invalid UTF-8 characters in query results. Not for MANAGED.
@@ -772,8 +772,8 @@ spec:
                 maximum: 3
                 minimum: 2
                 type: integer
-                description: Version of the Iceberg table format. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Version of the Iceberg table format. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
                 format: int64
               enableIcebergMergeOnRead:
                 type: boolean
@@ -784,8 +784,8 @@ spec:
                 - ENABLED
                 - DISABLED
                 type: string
-                description: Use of delete files in a REST table. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Use of delete files in a REST table. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               enableDataCompaction:
                 type: boolean
                 description: Combines small data files.

@@ -297,8 +297,7 @@ spec:
                 - SNOWFLAKE_SSE
                 type: string
                 description: 'Encryption of the images: on the client and the server (SNOWFLAKE_FULL, the default) or only
-                  on the server. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the
-                  object.'
+                  on the server. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.'
               comment:
                 maxLength: 1000000
                 type: string

@@ -298,12 +298,12 @@ spec:
                   grants follow. Case-sensitive. It has no effect after the rename.
               encryption:
                 description: Encryption of the files. Cannot be changed in place, and recreating the stage loses its files.
-                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Some changes require the freehold.dev/confirm annotation, and drops and recreates the object.
                 properties:
                   type:
                     description: Type of encryption. SNOWFLAKE_FULL, the default, is client-side and server-side. SNOWFLAKE_SSE
                       is server-side only and is required to read files through pre-signed URLs. Changing it requires the
-                      freehold.dev/force-new annotation, which drops and recreates the object.
+                      freehold.dev/confirm annotation, and drops and recreates the object.
                     enum:
                     - SNOWFLAKE_FULL
                     - SNOWFLAKE_SSE
@@ -359,8 +359,8 @@ spec:
                     description: Inline file format for this stage only. Omitted options have their default values.
                     properties:
                       type:
-                        description: Type of the files. Changing it requires the freehold.dev/force-new annotation, which
-                          drops and recreates the object.
+                        description: Type of the files. Changing it requires the freehold.dev/confirm annotation, and drops
+                          and recreates the object.
                         enum:
                         - CSV
                         - JSON

@@ -302,7 +302,7 @@ spec:
                   grants follow. Case-sensitive. It has no effect after the rename.
               signature:
                 description: Arguments of the policy. The first is the value to mask. Any others are columns used for conditional
-                  masking. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  masking. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 items:
                   description: An argument of a policy.
                   properties:
@@ -330,8 +330,8 @@ spec:
                 minLength: 1
                 type: string
                 description: Data type of the masked value. Defaults to the type of the first argument and must match it,
-                  except for length. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
-                  the object.
+                  except for length. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the
+                  object.
               body:
                 description: SQL expression whose result is returned instead of the column value.
                 maxLength: 65536

@@ -432,7 +432,7 @@ spec:
                 description: Suspends the maintenance of the view. Queries on a suspended view fail.
               statement:
                 description: Query that defines the view. It cannot use joins, views, HAVING, ORDER BY, LIMIT, window functions
-                  or UDFs. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  or UDFs. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 1000000
                 minLength: 1
                 type: string

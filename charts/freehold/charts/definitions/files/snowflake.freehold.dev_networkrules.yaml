@@ -291,8 +291,8 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
               type:
-                description: Type of the identifiers in valueList. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Type of the identifiers in valueList. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
                 enum:
                 - IPV4
                 - IPV6
@@ -315,8 +315,8 @@ spec:
                   ignored.
               mode:
                 description: Traffic that the rule applies to, such as requests to Snowflake (INGRESS), to its internal stages
-                  (INTERNAL_STAGE) or from Snowflake to external hosts (EGRESS). Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                  (INTERNAL_STAGE) or from Snowflake to external hosts (EGRESS). Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 enum:
                 - INGRESS
                 - INTERNAL_STAGE

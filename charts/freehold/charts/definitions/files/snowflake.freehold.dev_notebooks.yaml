@@ -343,8 +343,8 @@ spec:
               title:
                 maxLength: 1024
                 type: string
-                description: Display name of the notebook. Changing it requires the freehold.dev/force-new annotation, which
-                  drops and recreates the object.
+                description: Display name of the notebook. Changing it requires the freehold.dev/confirm annotation, and drops
+                  and recreates the object.
               mainFile:
                 maxLength: 1024
                 minLength: 1
@@ -472,7 +472,7 @@ spec:
                 pattern: ^[A-Za-z_][A-Za-z0-9_$]*$
                 type: string
                 description: 'Version that runs by default: FIRST, LAST (the default) or the name of a version. Changing it
-                  requires the freehold.dev/force-new annotation, which drops and recreates the object.'
+                  requires the freehold.dev/confirm annotation, and drops and recreates the object.'
               secrets:
                 items:
                   description: A Snowflake secret that the handler code can read.

@@ -320,7 +320,7 @@ spec:
                 description: Comment on the integration.
               oauthClientType:
                 description: CONFIDENTIAL for a client that can keep a secret, such as a server. Otherwise PUBLIC. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 enum:
                 - PUBLIC
                 - CONFIDENTIAL

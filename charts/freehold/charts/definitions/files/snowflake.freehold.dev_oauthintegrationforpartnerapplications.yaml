@@ -320,8 +320,8 @@ spec:
                 type: string
                 description: Comment on the integration.
               oauthClient:
-                description: The application. An account can have one integration for each. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: The application. An account can have one integration for each. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 enum:
                 - LOOKER
                 - TABLEAU_DESKTOP
@@ -338,8 +338,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Network policy for the application's requests. Case-sensitive. Some changes require the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Network policy for the application's requests. Case-sensitive. Some changes require the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               networkPolicyRef:
                 description: Reference to a NetworkPolicy resource. Alternative to networkPolicy.
                 properties:

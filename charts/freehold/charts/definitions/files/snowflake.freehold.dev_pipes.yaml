@@ -294,8 +294,8 @@ spec:
               autoIngest:
                 type: boolean
                 description: Loads files when the cloud storage sends an event notification. For Amazon S3, send the bucket's
-                  events to the queue in status.outputs.notificationChannel. Defaults to false. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                  events to the queue in status.outputs.notificationChannel. Defaults to false. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               errorIntegrationName:
                 maxLength: 255
                 minLength: 1
@@ -323,14 +323,14 @@ spec:
                 pattern: ^arn:aws(-[a-z]+)*:sns:[a-z0-9-]+:[0-9]{12}:[A-Za-z0-9_.-]+$
                 type: string
                 description: ARN of the Amazon SNS topic that publishes the events of the S3 bucket. Requires autoIngest.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               integrationName:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
                 description: Inbound queue integration for the events of Google Cloud Storage or Azure. Requires autoIngest.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               integrationRef:
                 description: Reference to a QueueNotificationIntegration resource. Alternative to integrationName.
                 properties:
@@ -366,7 +366,7 @@ spec:
               copyStatement:
                 description: A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table,
                   stage and file format must have fully qualified names. Edits to whitespace and comments do not count as
-                  a change. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  a change. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 100000
                 minLength: 1
                 type: string

@@ -242,9 +242,9 @@ spec:
                 maxLength: 256
                 minLength: 1
                 type: string
-                description: Arbitrary string, such as a date. Setting or changing it on an existing connection makes that
-                  the primary, once. This needs confirmation. A later failover to another account is reported and never reverted.
-                  A change that costs data or money requires the freehold.dev/confirm-change annotation.
+                description: Arbitrary string, such as a date. It declares that the connection is the primary. Each failover
+                  to this account needs a new confirmation, so a later failover to another account is reported and never reverted.
+                  A change that costs data or money requires the freehold.dev/confirm annotation.
               enableFailoverToAccounts:
                 items:
                   maxLength: 511

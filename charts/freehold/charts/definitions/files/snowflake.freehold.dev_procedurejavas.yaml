@@ -327,8 +327,8 @@ spec:
                 minItems: 1
                 type: array
                 description: Arguments, in order. Defaults to none. The argument types identify the overload, so different
-                  types require a separate resource. Changing it requires the freehold.dev/force-new annotation, which drops
-                  and recreates the object.
+                  types require a separate resource. Changing it requires the freehold.dev/confirm annotation, and drops and
+                  recreates the object.
               returns:
                 description: 'Return type: a data type, or TABLE (<column> <type>, ...).'
                 maxLength: 65536
@@ -344,7 +344,7 @@ spec:
                 - STRICT
                 type: string
                 description: 'Behavior if an argument is NULL: call the routine anyway, or return NULL immediately. STRICT
-                  is the same as RETURNS NULL ON NULL INPUT. Changing it requires the freehold.dev/force-new annotation, which
+                  is the same as RETURNS NULL ON NULL INPUT. Changing it requires the freehold.dev/confirm annotation, and
                   drops and recreates the object.'
               volatility:
                 enum:
@@ -352,7 +352,7 @@ spec:
                 - IMMUTABLE
                 type: string
                 description: VOLATILE if the same arguments can produce different results, and otherwise IMMUTABLE. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               logLevel:
                 enum:
                 - TRACE
@@ -484,7 +484,7 @@ spec:
                 description: Required packages, such as numpy or pandas==2.2.3 for Python, or com.snowflake:telemetry:latest.
               handler:
                 description: Function, method or class to call, such as `run`, `module.run` or `Class.method`. Changing it
-                  requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -576,7 +576,7 @@ spec:
                 minLength: 2
                 type: string
                 description: Staged JAR file to compile the body to. It must not exist yet, and it stays when the routine
-                  is dropped. Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  is dropped. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
             required:
             - name
             - returns

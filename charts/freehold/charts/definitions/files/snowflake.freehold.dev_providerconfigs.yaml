@@ -483,7 +483,7 @@ spec:
                 maxItems: 20
                 type: array
                 description: Operations that can reach beyond the allowed objects. Adopt takes over existing objects. ForceDestroy
-                  allows the force-destroy annotation, and force-new for data. TransferOwnership allows GrantOwnership. RunSQL
+                  allows the force-destroy annotation, and recreating data. TransferOwnership allows GrantOwnership. RunSQL
                   allows views, tasks, routines and other code without a useRole, and SQLStatements. GrantOnAccount grants
                   account privileges. SetAccountParameters, ManageSecurityPolicies, ManageSecurityIntegrations, ManageExternalAccess
                   and ManageReplication allow the kinds of that area. UsePrivilegedAccess allows control of existing users,

@@ -248,7 +248,7 @@ spec:
                 default: true
               notificationProvider:
                 description: Messaging service. An outbound queue must be in the cloud that hosts the Snowflake account. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 enum:
                 - AWS_SNS
                 - GCP_PUBSUB
@@ -257,7 +257,7 @@ spec:
                 type: string
               direction:
                 description: OUTBOUND for AWS_SNS and AZURE_EVENT_GRID, INBOUND for AZURE_STORAGE_QUEUE, either for GCP_PUBSUB.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 enum:
                 - OUTBOUND
                 - INBOUND
@@ -279,32 +279,32 @@ spec:
                 maxLength: 2048
                 minLength: 1
                 type: string
-                description: Outbound Pub/Sub topic, as projects/PROJECT/topics/TOPIC. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Outbound Pub/Sub topic, as projects/PROJECT/topics/TOPIC. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               gcpPubSubSubscriptionName:
                 maxLength: 2048
                 minLength: 1
                 type: string
                 description: Inbound Pub/Sub subscription, as projects/PROJECT/subscriptions/SUBSCRIPTION. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
               azureStorageQueuePrimaryURI:
                 maxLength: 2048
                 minLength: 1
                 type: string
                 description: URL of the storage queue, as https://ACCOUNT.queue.core.windows.net/QUEUE. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.
+                  the freehold.dev/confirm annotation, and drops and recreates the object.
               azureEventGridTopicEndpoint:
                 maxLength: 2048
                 minLength: 1
                 type: string
-                description: Endpoint of the Event Grid topic. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Endpoint of the Event Grid topic. Changing it requires the freehold.dev/confirm annotation, and
+                  drops and recreates the object.
               azureTenantID:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: ID of the Azure tenant that owns the queue or topic. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: ID of the Azure tenant that owns the queue or topic. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string

@@ -298,7 +298,7 @@ spec:
                   grants follow. Case-sensitive. It has no effect after the rename.
               signature:
                 description: 'Arguments of the policy: the column values that the condition evaluates. Changing it requires
-                  the freehold.dev/force-new annotation, which drops and recreates the object.'
+                  the freehold.dev/confirm annotation, and drops and recreates the object.'
                 items:
                   description: An argument of a policy.
                   properties:

@@ -429,7 +429,7 @@ spec:
               transient:
                 type: boolean
                 description: Creates a transient schema, which has no Fail-safe and at most 1 day of Time Travel. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               managedAccess:
                 type: boolean
                 description: Enables managed access. The schema owner then manages grants on objects in the schema, and object

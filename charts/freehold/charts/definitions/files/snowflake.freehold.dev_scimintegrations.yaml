@@ -241,7 +241,7 @@ spec:
                 type: boolean
                 default: true
               scimClient:
-                description: Type of the identity provider. Changing it requires the freehold.dev/force-new annotation, which
+                description: Type of the identity provider. Changing it requires the freehold.dev/confirm annotation, and
                   drops and recreates the object.
                 enum:
                 - OKTA
@@ -254,8 +254,8 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Role that the identity provider acts as, and that owns the users and roles that it creates. Case-sensitive.
-                  Grant it to Freehold's role first. Changing it requires the freehold.dev/force-new annotation, which drops
-                  and recreates the object.
+                  Grant it to Freehold's role first. Changing it requires the freehold.dev/confirm annotation, and drops and
+                  recreates the object.
               runAsRoleRef:
                 description: Reference to an AccountRole resource. Alternative to runAsRole.
                 properties:

@@ -408,11 +408,11 @@ spec:
               transient:
                 type: boolean
                 description: Creates a transient database, which has no Fail-safe and at most 1 day of Time Travel. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               asReplicaOf:
                 description: Primary database, as ORGANIZATION.ACCOUNT.DATABASE. Case-sensitive. The primary's account must
-                  allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                  allow this account with ALTER DATABASE ... ENABLE REPLICATION TO ACCOUNTS. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
                 maxLength: 1024
                 minLength: 1
                 type: string

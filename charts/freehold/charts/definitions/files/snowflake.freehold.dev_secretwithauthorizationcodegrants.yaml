@@ -315,8 +315,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the security integration. Case-sensitive. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Name of the security integration. Case-sensitive. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               apiAuthenticationRef:
                 description: Reference to an APIAuthenticationIntegrationWithAuthorizationCodeGrant. Alternative to apiAuthentication.
                 properties:

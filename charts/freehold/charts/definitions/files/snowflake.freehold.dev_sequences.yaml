@@ -299,7 +299,7 @@ spec:
               start:
                 type: integer
                 description: First value. Defaults to 1. Applies only at creation, and Snowflake does not report it afterward.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 format: int64
               increment:
                 type: integer
@@ -312,7 +312,7 @@ spec:
                 type: string
                 description: ORDER generates values in chronological order, while NOORDER may not. It cannot be changed in
                   place from NOORDER to ORDER. The default depends on the account's NOORDER_SEQUENCE_AS_DEFAULT parameter.
-                  Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Some changes require the freehold.dev/confirm annotation, and drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string

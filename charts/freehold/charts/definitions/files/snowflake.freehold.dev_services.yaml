@@ -295,8 +295,8 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Compute pool that runs the service. Changing it requires the freehold.dev/force-new annotation,
-                  which drops and recreates the object.
+                description: Compute pool that runs the service. Changing it requires the freehold.dev/confirm annotation,
+                  and drops and recreates the object.
               computePoolRef:
                 description: Reference to a ComputePool resource. Alternative to computePoolName.
                 properties:

@@ -397,7 +397,7 @@ spec:
                 type: string
                 description: Global name of the source listing, such as GZTSZ290BVA2. Cannot be combined with parameters or
                   a comment. Snowflake does not report the listing, so an adopted database may come from any share. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string

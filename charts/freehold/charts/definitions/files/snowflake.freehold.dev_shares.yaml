@@ -238,7 +238,7 @@ spec:
               secureObjectsOnly:
                 type: boolean
                 description: Allows only secure views in the share. Defaults to true. It cannot be changed back to true in
-                  place. Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                  place. Some changes require the freehold.dev/confirm annotation, and drops and recreates the object.
               comment:
                 maxLength: 1000000
                 type: string

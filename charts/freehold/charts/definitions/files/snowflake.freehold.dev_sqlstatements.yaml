@@ -151,8 +151,8 @@ spec:
                   driftPolicy: correct
                   observeOnly: false
               execute:
-                description: Statements to run, in order and once each. After they have run, changes are rejected unless the
-                  freehold.dev/force-new annotation confirms them. Freehold then runs `revert` followed by the new statements.
+                description: Statements to run, in order and once each. After they have run, a change waits until the freehold.dev/confirm
+                  annotation confirms it. Freehold then runs `revert` followed by the new statements.
                 maxLength: 100000
                 minLength: 1
                 type: string

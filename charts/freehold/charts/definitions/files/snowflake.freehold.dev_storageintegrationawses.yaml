@@ -243,8 +243,8 @@ spec:
                 type: boolean
                 default: true
               storageProvider:
-                description: 'Storage provider: S3, S3GOV for government regions, or S3CHINA. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.'
+                description: 'Storage provider: S3, S3GOV for government regions, or S3CHINA. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.'
                 enum:
                 - S3
                 - S3GOV

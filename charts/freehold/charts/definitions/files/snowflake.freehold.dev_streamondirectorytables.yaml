@@ -313,7 +313,7 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the source stage in Snowflake. Case-sensitive. It must be in the stream's schema unless
-                  sourceSchemaName is set. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
+                  sourceSchemaName is set. Changing it requires the freehold.dev/confirm annotation, and drops and recreates
                   the object.
               stageRef:
                 description: Reference to a stage resource. Alternative to stageName and its database and schema.

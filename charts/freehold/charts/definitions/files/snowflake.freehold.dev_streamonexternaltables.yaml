@@ -309,8 +309,8 @@ spec:
                 description: Comment on the stream.
               at:
                 description: Point in the Time Travel retention period at which the stream starts. Applies only at creation.
-                  Defaults to the current time. Changing it requires the freehold.dev/force-new annotation, which drops and
-                  recreates the object.
+                  Defaults to the current time. Changing it requires the freehold.dev/confirm annotation, and drops and recreates
+                  the object.
                 properties:
                   mode:
                     description: AT excludes changes made at the given point from the stream. BEFORE includes them.
@@ -352,8 +352,8 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the source external table in Snowflake. Case-sensitive. It must be in the stream's schema
-                  unless sourceSchemaName is set. Changing it requires the freehold.dev/force-new annotation, which drops
-                  and recreates the object.
+                  unless sourceSchemaName is set. Changing it requires the freehold.dev/confirm annotation, and drops and
+                  recreates the object.
               externalTableRef:
                 description: Reference to an ExternalTable resource. Alternative to externalTableName and its database and
                   schema.
@@ -374,7 +374,7 @@ spec:
               insertOnly:
                 type: boolean
                 description: Must be true, which is the default, because external tables support only insert-only streams.
-                  Changing it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
             required:
             - name
             type: object

@@ -309,8 +309,8 @@ spec:
                 description: Comment on the stream.
               at:
                 description: Point in the Time Travel retention period at which the stream starts. Applies only at creation.
-                  Defaults to the current time. Changing it requires the freehold.dev/force-new annotation, which drops and
-                  recreates the object.
+                  Defaults to the current time. Changing it requires the freehold.dev/confirm annotation, and drops and recreates
+                  the object.
                 properties:
                   mode:
                     description: AT excludes changes made at the given point from the stream. BEFORE includes them.
@@ -352,7 +352,7 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the source view in Snowflake. Case-sensitive. It must be in the stream's schema unless
-                  sourceSchemaName is set. Changing it requires the freehold.dev/force-new annotation, which drops and recreates
+                  sourceSchemaName is set. Changing it requires the freehold.dev/confirm annotation, and drops and recreates
                   the object.
               viewRef:
                 description: Reference to a View resource. Alternative to viewName and its database and schema.
@@ -372,12 +372,12 @@ spec:
                 type: object
               appendOnly:
                 type: boolean
-                description: Records only inserted rows. Defaults to false. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Records only inserted rows. Defaults to false. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
               showInitialRows:
                 type: boolean
                 description: Returns the existing rows when the stream is first consumed. Applies only at creation. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
             required:
             - name
             type: object

@@ -303,8 +303,8 @@ spec:
               comment:
                 maxLength: 10000
                 type: string
-                description: Comment on the constraint. Can only be set at creation. Changing it requires the freehold.dev/force-new
-                  annotation, which drops and recreates the object.
+                description: Comment on the constraint. Can only be set at creation. Changing it requires the freehold.dev/confirm
+                  annotation, and drops and recreates the object.
             required:
             - name
             - type

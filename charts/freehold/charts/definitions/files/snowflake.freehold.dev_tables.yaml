@@ -299,7 +299,7 @@ spec:
               transient:
                 type: boolean
                 description: Creates a transient table, which has no Fail-safe and at most 1 day of Time Travel. Changing
-                  it requires the freehold.dev/force-new annotation, which drops and recreates the object.
+                  it requires the freehold.dev/confirm annotation, and drops and recreates the object.
               columns:
                 description: Columns in creation order. New columns are added at the end. Columns can be added, widened, commented
                   and renamed with previousName. A removed column is dropped only if it is also listed in droppedColumns.
@@ -326,13 +326,13 @@ spec:
                       type: string
                       description: Default expression for new rows. Can only be set when the column is created. Removing it
                         drops the default, which Snowflake rejects for a column that was added to an existing table together
-                        with its default. Some changes require the freehold.dev/force-new annotation, which drops and recreates
+                        with its default. Some changes require the freehold.dev/confirm annotation, and drops and recreates
                         the object.
                     sequence:
                       maxLength: 1024
                       type: string
                       description: Fully qualified name of a sequence that provides the default value. It can be changed to
-                        another sequence. Some changes require the freehold.dev/force-new annotation, which drops and recreates
+                        another sequence. Some changes require the freehold.dev/confirm annotation, and drops and recreates
                         the object.
                     sequenceRef:
                       description: Reference to a Sequence resource. Alternative to sequence.
@@ -352,7 +352,7 @@ spec:
                       type: object
                     identity:
                       description: Makes the column auto-incrementing. Requires an integer type. It can be removed in place.
-                        Some changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                        Some changes require the freehold.dev/confirm annotation, and drops and recreates the object.
                       properties:
                         start:
                           description: First value.
@@ -378,13 +378,13 @@ spec:
                       type: string
                       description: Expression that computes the value, which makes this a virtual column. Changing or removing
                         it drops the column and adds it again at the end. It cannot be set on a column that stores data. Some
-                        changes require the freehold.dev/force-new annotation, which drops and recreates the object.
+                        changes require the freehold.dev/confirm annotation, and drops and recreates the object.
                     collate:
                       maxLength: 256
                       type: string
                       description: Collation of a string column, such as en-ci. By default, it is inherited from the table,
-                        schema, database or account. Changing it requires the freehold.dev/force-new annotation, which drops
-                        and recreates the object.
+                        schema, database or account. Changing it requires the freehold.dev/confirm annotation, and drops and
+                        recreates the object.
                     comment:
                       maxLength: 1000000
                       type: string
@@ -714,6 +714,7 @@ spec:
                 minItems: 1
                 type: array
                 description: Columns that can be dropped, with all their data, once they are no longer listed in columns.
+                  Each entry acts only once, and never if the spec had it when the table was adopted or restored.
                 x-kubernetes-list-type: set
             required:
             - name

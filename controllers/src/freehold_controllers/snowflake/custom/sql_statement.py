@@ -12,10 +12,11 @@ from datetime import timedelta
 from functools import partial
 from typing import Literal
 
-from freehold.api.annotations import ABANDON_DEPENDENTS, FORCE_NEW_ANNOTATION, OUTCOME_ANNOTATION, force_new_hash
+from freehold.api.annotations import ABANDON_DEPENDENTS, OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import pluralize
+from freehold.claims.confirmation import Tokens, with_tokens_used
 from freehold.claims.model import Claim, ScriptProgress, ScriptProof, ScriptRecord
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, suggest_remedy
@@ -315,6 +316,8 @@ class SQLStatementReconciler(CustomReconciler):
         login: VerifiedLogin,
     ) -> None:
         """Decide, act and observe until the resource is in sync."""
+        if not self._deps.read_only:
+            await handle.record_restore()
         effect = await runner.observe(spec)
         for _ in range(_MAX_DECISIONS):
             decision = await without_blocking(partial(decide, self._build_input(ctx, spec, handle, effect)), spec)
@@ -331,7 +334,7 @@ class SQLStatementReconciler(CustomReconciler):
                     continue
                 case AdoptEffect():
                     await self._deps.registry.authorize(handle.spec)
-                    await self._record_proof(ctx, handle, login, "adopted", None)
+                    await self._record_proof(handle, login, "adopted", None)
                     self._deps.record_event(
                         ctx.resource, Reason.ADOPTED, "spec.observe already matches, so the existing effect was adopted"
                     )
@@ -350,7 +353,8 @@ class SQLStatementReconciler(CustomReconciler):
         self, spec: SQLStatementSpec, runner: ScriptRunner, handle: ClaimHandle, effect: ObservedEffect | None
     ) -> None:
         """Revert the previous script before a changed one runs. The record resumes this step after a crash."""
-        await handle.update_record(ScriptRecord, rerun=True)
+        if not script_record(handle.spec).rerun:
+            await handle.replace(with_tokens_used(handle.spec, self._deps.now).with_record(ScriptRecord, rerun=True))
         if script_for(spec, "revert"):
             await runner.run(handle, spec, "revert", effect)
         await handle.update_record(ScriptRecord, proof=None, rerun=None, progress=ScriptProgress(purpose="execute"))
@@ -380,7 +384,7 @@ class SQLStatementReconciler(CustomReconciler):
     ) -> None:
         if purpose == "execute":
             hashes = await without_blocking(partial(statement_hashes, spec.execute), spec)
-            await self._record_proof(ctx, handle, login, "created", hashes)
+            await self._record_proof(handle, login, "created", hashes)
             self._deps.record_event(
                 ctx.resource, Reason.CREATED, f"spec.execute has run ({pluralize(len(hashes), 'statement')})"
             )
@@ -396,14 +400,12 @@ class SQLStatementReconciler(CustomReconciler):
 
     async def _record_proof(
         self,
-        ctx: ReconcileContext,
         handle: ClaimHandle,
         login: VerifiedLogin,
         origin: Literal["created", "adopted"],
         hashes: tuple[str, ...] | None,
     ) -> None:
-        force_new = force_new_hash(ctx.resource.annotations)
-        proof = ScriptProof(origin=origin, role=login.role, time=self._deps.now, force_new=force_new, statements=hashes)
+        proof = ScriptProof(origin=origin, role=login.role, time=self._deps.now, statements=hashes)
         await handle.update_record(ScriptRecord, proof=proof, progress=None)
 
     def _build_input(
@@ -415,7 +417,7 @@ class SQLStatementReconciler(CustomReconciler):
             spec=spec,
             claim=handle.spec,
             effect=effect,
-            force_new_hash=annotations.get(FORCE_NEW_ANNOTATION),
+            tokens=Tokens.of(ctx.resource, self._deps.now),
             declared_outcome=annotations.get(OUTCOME_ANNOTATION),
             in_flight=number is not None
             and self._deps.in_flight.is_in_flight(handle.uid, number, statement_timeout(spec)),

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal
 
 from freehold.api.annotations import OUTCOME_ANNOTATION
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.text import pluralize
+from freehold.claims.confirmation import Tokens
 from freehold.claims.model import ClaimSpec, ScriptProgress, ScriptRecord
-from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_changed_message, execute_hash
+from freehold.snowflake.kinds.custom.sql_statement import EXECUTE_CHANGED, SQLStatementSpec, rerun_hashes
 from freehold.snowflake.sql import script
 
 ScriptPurpose = Literal["execute", "update", "revert"]
@@ -30,7 +31,7 @@ class StatementInput:
 
     Attributes:
         effect: Result of `spec.observe`, or None if the field is not set.
-        force_new_hash: Value of the force-new annotation.
+        tokens: The confirmation in the annotation, and those that the conditions offer.
         declared_outcome: Value of the statement-outcome annotation.
         in_flight: True if a statement with an unknown outcome may still be running.
         attempted: Scripts that already ran for this generation without producing the effect.
@@ -39,7 +40,7 @@ class StatementInput:
     spec: SQLStatementSpec
     claim: ClaimSpec
     effect: ObservedEffect | None = None
-    force_new_hash: str | None = None
+    tokens: Tokens = field(default_factory=Tokens)
     declared_outcome: str | None = None
     in_flight: bool = False
     attempted: Collection[ScriptPurpose] = ()
@@ -170,10 +171,10 @@ def _decide_first_run(state: StatementInput, hashes: tuple[str, ...]) -> Stateme
 
 
 def _decide_changed_script(state: StatementInput) -> RevertAndRerun | Blocked:
-    script_hash, proof = execute_hash(state.spec), script_record(state.claim).proof
-    if state.force_new_hash == script_hash and (proof is None or proof.force_new != script_hash):
+    needed = rerun_hashes(state.spec)
+    if state.tokens.confirms(state.claim, needed):
         return RevertAndRerun()
-    return Blocked(Reason.IMMUTABLE_FIELD, execute_changed_message(state.spec))
+    return state.tokens.request(state.claim, needed, Reason.IMMUTABLE_FIELD, EXECUTE_CHANGED)
 
 
 def _decide_missing_effect(state: StatementInput, effect: ObservedEffect) -> StatementDecision:

@@ -13,7 +13,7 @@ from pydantic import ValidationError
 
 from freehold.admission.subject import Policy, Subject
 from freehold.admission.validate import spec_error
-from freehold.api.annotations import RECONCILE_NOW, force_new_hash, is_abandoned, is_force_destroy
+from freehold.api.annotations import RECONCILE_NOW, is_abandoned, is_force_destroy
 from freehold.api.common import ProviderReference
 from freehold.api.model import format_validation_error
 from freehold.api.reasons import Reason
@@ -138,11 +138,6 @@ class ManagedResource:
     @property
     def force_destroy(self) -> bool:
         return is_force_destroy(self.object.annotations)
-
-    @property
-    def force_new(self) -> str | None:
-        """Value of the force-new annotation, which requests that the object be recreated."""
-        return force_new_hash(self.object.annotations)
 
 
 def reconcile_request(resource: Object) -> str | None:

@@ -79,9 +79,7 @@ async def create(
     _check_containers_stay(deps, managed, before.identity.identity)
     window = deps.in_flight.create_window(timeout)
     async with client.reviewed(managed.spec):
-        state = await _attempt_create(
-            client, handle, managed.spec, window=window, force_new=managed.force_new, fields=fields
-        )
+        state = await _attempt_create(client, handle, managed.spec, window=window, fields=fields)
     if isinstance(state, NameTaken):
         deps.taken_names.add(handle.uid, _request_key(managed, client))
     if handle.spec.ownership != before.ownership:
@@ -129,7 +127,6 @@ async def _attempt_create(
     spec: SnowflakeSpec,
     *,
     window: timedelta,
-    force_new: str | None = None,
     fields: CreatedFields | None = None,
 ) -> ObservedState:
     """Try to create the object and return the observed state.
@@ -178,16 +175,15 @@ async def _attempt_create(
             raise
         _log.info("%s: %s", client.target, error)
         return await client.observe("deep") or NameTaken()
-    return await _record_created(client, handle, spec, previous_attempt, started, force_new)
+    return await record_created(client, handle, spec, previous_attempt, started)
 
 
-async def _record_created(
+async def record_created(
     client: ExternalClient,
     handle: ClaimHandle,
     spec: SnowflakeSpec,
     previous_attempt: CreateAttempt | None,
     started: datetime,
-    force_new: str | None,
 ) -> ObservedState:
     """Record proof of ownership after a successful CREATE, and return the observed state.
 
@@ -213,7 +209,6 @@ async def _record_created(
         handle,
         "created",
         observed,
-        force_new=force_new,
         value_hash=hashes.desired_value_hash(client.kind, spec),
         answered=answered,
         sent=True,
@@ -235,7 +230,8 @@ async def take_ownership(
     observed: Observation,
 ) -> None:
     """Record ownership of an existing object, which is adopted or was created just before a crash or lost response."""
-    await record_ownership(client, handle, origin, observed, force_new=managed.force_new)
+    entries = managed.kind.alter.one_time_entries(managed.spec)
+    await record_ownership(client, handle, origin, observed, entries=entries)
     writer.record_event(Reason.ADOPTED if origin == "adopted" else Reason.CREATED, f"{client.target} was {origin}")
 
 
@@ -258,8 +254,8 @@ async def record_ownership(
     origin: Literal["created", "adopted"],
     observed: Observation,
     *,
-    force_new: str | None = None,
     value_hash: str | None = None,
+    entries: Collection[str] = (),
     answered: bool = False,
     sent: bool = False,
     now: datetime | None = None,
@@ -268,7 +264,7 @@ async def record_ownership(
 
     `value_hash` defaults to the observed value. `answered` means that Snowflake has answered every pending attempt.
     `sent` means that the CREATE has just succeeded. `now` is a time at which the object existed, on Snowflake's
-    clock, which is read by default.
+    clock, which is read by default. `entries` are the one-time entries of the spec.
     """
     if not sent:
         # Another installation with the same role may have created the object, or may be adopting it too.
@@ -285,8 +281,8 @@ async def record_ownership(
         client.role,
         now,
         provider=provider,
-        force_new=force_new,
         value_hash=value_hash,
+        entries=entries,
         running_for=client.max_duration if may_run else None,
         unverified=doubtful and not await observer.is_owner(client, observed),
     )

@@ -7,6 +7,7 @@ Two decisions lead here, and both require proof of ownership: `Drop` from `plann
   queries are in `observer/preflight.py`.
 - `check_recreatable` adds the checks that `delete.py` has already made for a deletion.
 - `drop` records the intent in the claim, verifies that the object is still the same instance, and sends the statement.
+  `handlers/replacement.py` takes the same steps for a CREATE OR REPLACE.
 - `retain_if_needed` and `disable` take the place of the DROP for some objects whose resource sets no deletion policy.
 
 If a ProviderConfig has a drop cap, the time of each DROP is first written to its status by compare-and-set. The count
@@ -312,25 +313,9 @@ async def drop(
         ReconcileError: The hourly drop cap is reached, a child resource has appeared, or the statement had no effect.
         SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
     """
-    # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
-    reserved_at = await _reserve_drop(deps, managed)
-    # After a crash, the intent shows that Freehold may have dropped the object.
-    await handle.record_intent(statement)
-    # Nothing is in flight yet, so a retry after a failed read need not wait.
-    deps.in_flight.finish(handle.uid, "DROP")
-    # Observe again, because the checks and writes above took time.
-    current = await client.observe_ignoring_parent(handle.spec.ownership)
-    vetoed = isinstance(current, Observation) and client.kind.drop_veto(managed.spec, current)
-    if vetoed or not client.is_same_instance(current, observed):
-        await _cancel_drop(deps, managed, handle, reserved_at, current)
-        return current
-    # A child may have been applied since the first check. One that comes later sees the intent, and waits.
-    identity = handle.spec.identity.identity
-    if identity.is_container and (children := child_resources(deps, managed, identity)):
-        await _cancel_drop(deps, managed, handle, reserved_at, current)
-        raise_if_blocked(check_children(client.target, children))
-    # If the response is lost, the in-flight period starts no earlier than now.
-    deps.in_flight.begin(handle.uid, "DROP")
+    reserved_at = await begin_drop(deps, managed, handle, statement)
+    if changed := await check_unchanged(deps, managed, handle, client, observed, reserved_at):
+        return changed
     try:
         for step in (await preflight.plan_detach(client, managed.tracked or {})).steps:
             await client.run_step(step)
@@ -346,28 +331,73 @@ async def drop(
         # "Does not exist or not authorized" is ambiguous, so observe again.
         missing = error.error_class is ErrorClass.MISSING
         current = await client.observe_ignoring_parent(handle.spec.ownership) if missing else observed
-        await _cancel_drop(deps, managed, handle, reserved_at, current)
+        await cancel_drop(deps, managed, handle, reserved_at, current)
         if client.is_same_instance(current, observed):
             raise await explain_drop_error(client, error) from error
         return current
     deps.in_flight.finish(handle.uid, "DROP")
     after = await client.observe_after_drop(handle.spec.ownership)
     if after is not None and client.is_same_instance(after, observed):
-        await _cancel_drop(deps, managed, handle, reserved_at, after)
+        await cancel_drop(deps, managed, handle, reserved_at, after)
         message = f"{client.target} still exists, although Snowflake accepted its removal. Remove it manually."
         raise ReconcileError(Reason.DELETE_BLOCKED, message)
-    _report_dropped(deps, managed, client)
-    if managed.force_destroy:
-        await delete_released_claims(deps, handle)
+    await finish_drop(deps, managed, handle, client)
     # The successful DROP proves that this object instance is gone.
     return Absence.PROVED if after is None else after
 
 
-def _report_dropped(deps: Dependencies, managed: ManagedResource, client: ExternalClient) -> None:
+async def begin_drop(
+    deps: Dependencies, managed: ManagedResource, handle: ClaimHandle, statement: Literal["DROP", "RECREATE"]
+) -> datetime | None:
+    """Count a DROP against the cap, and record its intent. Return the reservation for `cancel_drop`."""
+    # Reserve first, so that a capped drop leaves no intent. A reservation left by a crash is harmless.
+    reserved_at = await _reserve_drop(deps, managed)
+    # After a crash, the intent shows that Freehold may have dropped the object.
+    await handle.record_intent(statement)
+    # Nothing is in flight yet, so a retry after a failed read need not wait.
+    deps.in_flight.finish(handle.uid, "DROP")
+    return reserved_at
+
+
+async def check_unchanged(
+    deps: Dependencies,
+    managed: ManagedResource,
+    handle: ClaimHandle,
+    client: ExternalClient,
+    observed: Observation,
+    reserved_at: datetime | None,
+) -> Observation | Absence | None:
+    """Make the last checks. Return None if the statement must be sent now, or cancel it and return the new state.
+
+    Raises:
+        ReconcileError: A child resource has appeared. The DROP is cancelled.
+    """
+    # Observe again, because the checks and writes before took time.
+    current = await client.observe_ignoring_parent(handle.spec.ownership)
+    vetoed = isinstance(current, Observation) and client.kind.drop_veto(managed.spec, current)
+    if vetoed or not client.is_same_instance(current, observed):
+        await cancel_drop(deps, managed, handle, reserved_at, current)
+        return current
+    # A child may have been applied since the first check. One that comes later sees the intent, and waits.
+    identity = handle.spec.identity.identity
+    if identity.is_container and (children := child_resources(deps, managed, identity)):
+        await cancel_drop(deps, managed, handle, reserved_at, current)
+        raise_if_blocked(check_children(client.target, children))
+    # If the response is lost, the in-flight period starts no earlier than now.
+    deps.in_flight.begin(handle.uid, "DROP")
+    return None
+
+
+async def finish_drop(
+    deps: Dependencies, managed: ManagedResource, handle: ClaimHandle, client: ExternalClient
+) -> None:
+    """Report that the object was dropped, and delete the Released claims of the contents that were dropped with it."""
     reason = Reason.REVOKED if client.kind.is_grant else Reason.DROPPED
     outcome = f"returned to role {client.role}" if client.kind.reverts_on_delete(managed.spec) else "dropped"
     deps.record_event(managed.object, reason, f"{client.target} was {outcome}")
     status.warn_dangling_references(deps, managed, client.target)
+    if managed.force_destroy:
+        await delete_released_claims(deps, handle)
 
 
 async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: Observation) -> list[Sql]:
@@ -407,7 +437,7 @@ async def explain_drop_error(client: ExternalClient, error: SnowflakeError) -> E
     return error
 
 
-async def _cancel_drop(
+async def cancel_drop(
     deps: Dependencies,
     managed: ManagedResource,
     handle: ClaimHandle,

@@ -50,7 +50,8 @@ class PreparedResource:
     """A resource that is valid and permitted, and whose references and Secrets are resolved in `managed.spec`.
 
     Attributes:
-        spec_hash, detail_queries: See `PreparedSpec`.
+        written: The spec before that.
+        detail_queries: See `PreparedSpec`.
         check_consent: Set if the consent of another namespace rests on an object that can be replaced. It raises
             `ReconcileError` once that has happened.
     """
@@ -59,7 +60,7 @@ class PreparedResource:
     managed: ManagedResource
     login: VerifiedLogin
     resolved: Resolved
-    spec_hash: str
+    written: SnowflakeSpec
     detail_queries: frozenset[str]
     check_consent: Callable[[], Awaitable[object]] | None
 

@@ -150,7 +150,7 @@ async def _prepare(ctx: ReconcileContext, managed: ManagedResource, login: Verif
     writer.name = format_names([str(each) for each in resolved.names])
     if until_next_period := hashes.until_next_period(managed.kind, managed.spec, now):
         ctx.timers.append(until_next_period)
-    return PreparedResource(deps, managed, login, resolved, prepared.spec_hash, prepared.detail_queries, check_consent)
+    return PreparedResource(deps, managed, login, resolved, subject.spec, prepared.detail_queries, check_consent)
 
 
 async def _claim(

@@ -228,7 +228,8 @@ async def _rename_claimed(
         # The observations mean nothing if the container was renamed since the last check.
         await check_not_renaming(deps, managed, source.spec.identity.identity)
     if isinstance(decision, RecordOwnership) and isinstance(old, Observation):
-        await record_ownership(client, source, decision.origin, old)
+        entries = () if managed.object.deleting else managed.kind.alter.one_time_entries(managed.spec)
+        await record_ownership(client, source, decision.origin, old, entries=entries)
         reason = Reason.ADOPTED if decision.origin == "adopted" else Reason.CREATED
         deps.record_event(managed.object, reason, f"{client.target} was {decision.origin}")
         decision = decide_rename(_build_input(deps, managed, client, source), old, new, name)

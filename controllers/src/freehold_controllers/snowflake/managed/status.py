@@ -28,7 +28,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import names_to_warn_about, warns_on_drop
 from freehold.snowflake.model.spec import SnowflakeSpec, SnowflakeStatus
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner import diff, reused_values
+from freehold.snowflake.planner import diff, hashes, reused_values
 from freehold.snowflake.planner.overlap import has_ended, started_period
 from freehold.snowflake.planner.state import InSync, ReconcileInput, ReportDrift, Update
 from freehold.telemetry.metrics import REGISTRY
@@ -161,9 +161,11 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
     async def tracking(self, changed: Collection[str], update: Update, observed: Observation) -> AsyncIterator[Update]:
         """Track the fields of an update, and yield the update to send. Record a value that is rejected as reused."""
         attempts = reused_values.plan_attempts(update, observed, self.tracked or {}, self.applied)
+        added = {each.field.name: each.field for each in update.diffs if each.field.name not in (self.tracked or {})}
+        markers = filter(None, (hashes.unchanged_marker(each, observed) for each in added.values()))
+        await self.track_fields(changed, {**dict.fromkeys(markers, ""), **attempts.records})
         try:
-            async with self._sending(changed, update, attempts.records):
-                yield attempts.update
+            yield attempts.update
         except SnowflakeError as error:
             rejected = [name for name, each in attempts.rejections.items() if each.matches(error.number, error.message)]
             await self.track_fields(
@@ -174,23 +176,12 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
                 raise ReconcileError(Reason.RECONCILE_ERROR, message, suppress_event=True) from error
             raise
 
-    @asynccontextmanager
-    async def _sending(
-        self, changed: Collection[str], update: Update, records: Mapping[str, str]
-    ) -> AsyncIterator[None]:
-        """Track the fields of an update. A promotion counts as used from now on, unless it is known to have failed.
-
-        After a crash, a promotion that was not sent looks like one that a later failover has reverted.
-        """
-        promotion = self._kind.failover.promotion if self._kind.failover else None
-        used = {each.name: self.applied[each.name] for each in update.diffs if each.name == promotion}
-        await self.track_fields(changed, {**records, **used})
-        try:
-            yield
-        except (ReconcileError, SnowflakeError) as error:
-            if used and (isinstance(error, ReconcileError) or error.outcome_known):
-                await self.track_fields(used)
-            raise
+    async def track_only(self, update: Update) -> None:
+        """Record the fields of an update that leaves out the other changes, which must stay changes."""
+        # Without tracked fields, all differences are of one sort, and they must stay so.
+        if self.tracked is not None and self.tracked != diff.PENDING_ADOPTION:
+            sent = dict.fromkeys((each.name for each in update.diffs if each not in update.drift), "")
+            await self.write_fields(tracked_parameters={**self.tracked, **sent})
 
     async def start_overlap(self, inputs: ReconcileInput, update: Update) -> ReconcileInput:
         """Record the end of the grace period that an update starts, if any. Return the input for the next decision."""

@@ -14,6 +14,7 @@ from freehold.base import context
 from freehold.base.identity import Identity
 from freehold.catalog.resolve import claim_store
 from freehold.claims import succession
+from freehold.claims.confirmation import with_tokens_used
 from freehold.claims.model import ANY_NAMESPACE_UID, Claim, ClaimSpec
 from freehold.claims.store import ClaimStore
 from freehold.kube.objects import NAMESPACES, Object
@@ -97,6 +98,7 @@ def _created_on(claim: ClaimSpec) -> datetime | None:
 async def _rebuilt(store: ClaimStore, recorded: ClaimSpec) -> ClaimSpec:
     """Return the claim for a marker. It is Released unless its holder exists and declares the object."""
     spec = recorded.model_copy(update={"holder": recorded.holder.model_copy(update={"since": store.now()})})
+    spec = with_tokens_used(spec, store.now())
     # The identity of a custom kind includes the name of its resource, so no other resource can take the claim.
     if spec.holder.kind not in KINDS or (await store.observe_holder(Claim("", "", "", None, spec))).resolves:
         return spec

@@ -434,6 +434,7 @@ class CreateOptions(Part, Generic[S_contra]):
         initial_values: The canonical value that each field has right after CREATE, if the SHOW row cannot give it or
             the field's clause takes effect only with a later ALTER.
         unique_fields: Fields other than the name that must be unique, so they can also cause "already exists".
+        or_replace: Snowflake has CREATE OR REPLACE for these objects.
     """
 
     modifier: Callable[[S_contra], Sql | None] = lambda _spec: None
@@ -443,6 +444,7 @@ class CreateOptions(Part, Generic[S_contra]):
     initial_row: Row = field(default_factory=dict)
     initial_values: Mapping[str, object] = field(default_factory=dict)
     unique_fields: tuple[str, ...] = ()
+    or_replace: bool = True
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("initial_values", self.initial_values)
@@ -496,6 +498,8 @@ class AlterOptions(Part, Generic[S_contra]):
         overlap: Keeps a replaced value valid for some time.
         periods: For a field that cannot be observed, returns the period in which it is sent again, or None. Each
             period counts as a change of the field. Periods are counted from the Unix epoch.
+        one_time_entries: Returns the names of the destructive diffs that entries of a spec request, such as
+            `droppedColumns[AGE]`. Each acts once, and never if the spec had it at an adoption or a restore.
     """
 
     separator: str = ", "
@@ -509,6 +513,7 @@ class AlterOptions(Part, Generic[S_contra]):
     before_create_or_alter: StepRewriter | None = None
     overlap: Overlap[S_contra] | None = None
     periods: Mapping[str, Callable[[S_contra], timedelta | None]] = field(default_factory=dict)
+    one_time_entries: Callable[[S_contra], Sequence[str]] = lambda _spec: ()
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("only", self.only or ())
@@ -680,7 +685,7 @@ class Unmanageable:
 
 @dataclass(frozen=True, slots=True)
 class Broken:
-    """The object does not work, such as a stale stream. Updates are sent first, and force-new replaces the object.
+    """The object does not work, such as a stale stream. Updates are sent first, and a confirmation recreates it.
 
     `message` is the cause, as a complete clause. `repaired_by` names a field that repairs the object if it is applied
     again.
@@ -732,8 +737,8 @@ class Health(Part):
 class Failover(Part):
     """Rules for an object that is the primary or a secondary, and whose role a failover in any account can change.
 
-    While its role is not the declared one, the object is neither changed nor dropped. Only a new value of `promotion`
-    is applied, which promotes it. Each value is used once, and never for an object that is created or adopted.
+    While its role is not the declared one, the object is neither changed nor dropped. Only `promotion` is
+    applied, which promotes it. Each promotion needs a new confirmation.
 
     Attributes:
         promotion: The field that requests a promotion.

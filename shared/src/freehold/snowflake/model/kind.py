@@ -429,8 +429,17 @@ class Kind(ABC):
     def build_create(self, target: Target, spec: SnowflakeSpec, *, or_alter: bool = False) -> Sql:
         """Build the CREATE or bind statement. `or_alter` is for an object that we own. Raises InvalidName.
 
-        OR REPLACE and IF NOT EXISTS are never used, so Snowflake decides which of two competing creators wins.
+        It has neither OR REPLACE nor IF NOT EXISTS, so Snowflake decides which of two competing creators wins.
         """
+
+    @property
+    def can_replace(self) -> bool:
+        """True if an object is recreated by `build_replace` instead of DROP and CREATE."""
+        return False
+
+    def build_replace(self, target: Target, _spec: SnowflakeSpec, /) -> Sql:
+        """Build the CREATE OR REPLACE for an object that we own. Raises InvalidName."""
+        raise TypeError(f"{target} cannot be replaced")
 
     def build_rename(self, target: Target, name: str) -> Sql:
         """Build the statement that renames an object of a `renamable` kind.
@@ -624,6 +633,18 @@ class ObjectKind(_TypedKind[S]):
             raise UnrecognizedRow("the column arguments is not a signature")
 
     def build_create(self, target: Target, spec: Any, *, or_alter: bool = False) -> Sql:
+        return self._build_definition("CREATE OR ALTER" if or_alter else "CREATE", target, spec, or_alter=or_alter)
+
+    @property
+    def can_replace(self) -> bool:
+        # OR REPLACE has no RESTRICT, so it would remove the foreign keys of other tables. Nothing is detached or
+        # suspended for it either.
+        return self.create.or_replace and not (self.drop.safe_clause or self.drop.detach or self.has_graph)
+
+    def build_replace(self, target: Target, spec: Any, /) -> Sql:
+        return self._build_definition("CREATE OR REPLACE", target, spec, or_alter=False)
+
+    def _build_definition(self, verb: str, target: Target, spec: Any, *, or_alter: bool) -> Sql:
         clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
         if modifier := self.create.modifier(spec):
             clauses[ClausePosition.BEFORE_TYPE].append(modifier)
@@ -637,7 +658,7 @@ class ObjectKind(_TypedKind[S]):
             clauses[ClausePosition.AFTER_NAME].append(sql.keywords(self.create.before_properties))
         return sql.join(
             (
-                sql.keywords("CREATE OR ALTER" if or_alter else "CREATE"),
+                sql.keywords(verb),
                 *clauses[ClausePosition.BEFORE_TYPE],
                 target.type,
                 target.bare_name,

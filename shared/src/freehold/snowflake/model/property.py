@@ -33,7 +33,7 @@ class Change(Enum):
     IDENTITY = "IDENTITY"
     """None, because another value identifies another object. The spec must keep resolving to the claimed one."""
     RECREATE = "RECREATE"
-    """Drop and create. Admission rejects the change, and the reconciler reports ImmutableField."""
+    """Drop and create. The reconciler reports ImmutableField until the change is confirmed."""
     DESTRUCTIVE = "DESTRUCTIVE"
     """A statement that loses data, such as DROP COLUMN. Never sent unless the spec explicitly requests it."""
     CONFIRMED_DESTRUCTIVE = "CONFIRMED_DESTRUCTIVE"

@@ -6,24 +6,29 @@ After a crash during CREATE, the claim has the pending attempt that `managed/cre
 `Observe`. It returns `Create` again if the object is missing. Otherwise `_decide_ownership` tests whether the attempt
 created the object, with `matches_pending_create` in `state.py`.
 
-`Recreate` is the only decision here that leads to a DROP. It requires proof of ownership and the force-new annotation,
-and `managed/drop.py` makes the last checks. For the DROP of a deleted resource, see `decide_deletion.py`.
+`Recreate` is the only decision here that leads to a DROP. It requires proof of ownership and a confirmation, and
+`managed/drop.py` makes the last checks. For the DROP of a deleted resource, see `decide_deletion.py`.
+
+A recreation and a change with a cost need a token (`claims/confirmation.py`), which `after_confirmed_changes` ends.
+While any change is blocked or fails, only the update from `decide_disabling` is sent.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from freehold.api.annotations import RECONCILE_NOW
+from freehold.api.annotations import CONFIRM, RECONCILE_NOW
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.identifiers import quote
+from freehold.claims.confirmation import Token, unused_entries, with_entries_used, with_tokens_used
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
 from freehold.snowflake.model.observation import NO_TIMESTAMP, UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.model.suspension import DISABLING_VALUES
 from freehold.snowflake.planner import diff, hashes, statements, validation
 from freehold.snowflake.planner.decide_deletion import retention_reason
 from freehold.snowflake.planner.overlap import with_overlap
@@ -48,6 +53,7 @@ from freehold.snowflake.planner.state import (
     format_renamed,
     has_pending_create,
     is_owned_by_role,
+    is_promotion,
     is_spec_change,
     matches_ownership,
     matches_pending_create,
@@ -81,11 +87,19 @@ def decide(subject: ReconcileInput, observed: ObservedState | None) -> Decision:
     if not observed.has_created_on:
         return _block_unreadable(subject, observed)
     if matches_ownership(subject.ownership, subject.kind, observed):
-        if subject.claim and subject.claim.lifecycle.intent:
+        if _has_stale_intent(subject):
             # The object still exists and no statement is in flight.
             return ClearIntent()
         return _block_unreadable(subject, observed) if observed.unreadable else _decide_owned(subject, observed)
     return _decide_ownership(subject, observed)
+
+
+def _has_stale_intent(subject: ReconcileInput) -> bool:
+    """Return True if the claim of an object that still exists records a part of its DROP or replacement."""
+    if subject.claim is None:
+        return False
+    replacing = subject.kind.can_replace and has_pending_create(subject.claim) and not subject.in_flight
+    return replacing or subject.claim.lifecycle.intent is not None
 
 
 def _decide_unobserved(subject: ReconcileInput) -> Observe | Create:
@@ -142,16 +156,16 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     health = subject.kind.health.check(observed) if subject.kind.health else None
     if isinstance(health, Unmanageable):
         return Blocked(Reason.UNUSABLE, f"{subject} {health.message}")
-    conflict = subject.kind.role_conflict(subject.spec, observed)
-    if conflict and promotion_field(subject) not in subject.changed:
-        return Blocked(Reason.UNUSABLE, f"{subject} {conflict}")
     diffs = _compute_diffs(subject, observed)
-    unsafe = tuple(each for each in diffs if each.change in _UNSAFE_CHANGES)
-    health_error = health.message if isinstance(health, Broken) else None
-    if (unsafe or health_error) and _force_new_pending(subject):
-        return _decide_recreate(subject, unsafe, health_error)
     spec_changes = tuple(each for each in diffs if is_spec_change(subject, each))
-    if rejected := tuple(each for each in spec_changes if each.change in _UNSAFE_CHANGES):
+    if blocked := _block_role_conflict(subject, observed, spec_changes, diffs):
+        return blocked
+    health_error = health.message if isinstance(health, Broken) else None
+    rejected = _unsafe(spec_changes)
+    unsafe = rejected or _unsafe(diffs)
+    if (unsafe or health_error) and subject.tokens.confirms(subject.claim, _recreation_hashes(subject, unsafe)):
+        return _decide_recreate(subject, _unsafe(diffs), health_error)
+    if rejected:
         return _block_unsafe_changes(subject, rejected)
     if not health_error and (blocked := _block_unobservable_changes(subject, observed)):
         return blocked
@@ -178,13 +192,28 @@ def _decide_without_update(
     subject: ReconcileInput, health: Broken | Pending | None, diffs: tuple[FieldDiff, ...]
 ) -> ReportDrift | InSync | Blocked:
     if isinstance(health, Broken) and health.message:
-        hint = validation.force_new_hint(subject.kind, subject.spec_hash, already_applied=_force_new_applied(subject))
-        return Blocked(Reason.UNUSABLE, f"{subject} is unusable: {health.message.removesuffix('.')}. {hint}")
+        message = f"{subject} is unusable: {health.message.removesuffix('.')}."
+        return _request_recreation(subject, _unsafe(diffs), Reason.UNUSABLE, message)
     if diffs:
-        return ReportDrift(diffs)
+        return ReportDrift(_with_recreation_remedy(subject, diffs))
     if isinstance(health, Pending):
         return Blocked(health.reason, f"{subject} {health.message}", retryable=health.reason not in RETRYABLE)
     return InSync()
+
+
+def _block_role_conflict(
+    subject: ReconcileInput, observed: Observation, spec_changes: tuple[FieldDiff, ...], diffs: tuple[FieldDiff, ...]
+) -> Blocked | None:
+    """Block all changes while a failover has left the object in another role, unless its promotion is confirmed."""
+    if (conflict := subject.kind.role_conflict(subject.spec, observed)) is None:
+        return None
+    promotion = next((each for each in diffs if is_promotion(subject.kind, each)), None)
+    if promotion is None:
+        return Blocked(Reason.UNUSABLE, f"{subject} {conflict}")
+    if blocked := _block_unconfirmed_costs(subject, spec_changes, diffs):
+        reason = blocked.reason if promotion.name in subject.changed else Reason.UNUSABLE
+        return replace(blocked, reason=reason, message=f"{subject} {conflict} {blocked.message}")
+    return None
 
 
 def _block_unconfirmed_costs(
@@ -192,10 +221,13 @@ def _block_unconfirmed_costs(
 ) -> Blocked | None:
     sent = (each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs))
     costs = [(each.name, each.cost) for each in sent if each.cost]
-    if costs and (missing := _missing_confirmation(subject)):
-        request = validation.format_confirmation_request(costs, missing)
-        return Blocked(Reason.CONFIRMATION_REQUIRED, f"{subject}: {request}")
-    return None
+    if not costs:
+        return None
+    needed = _change_hashes(subject, (name for name, _ in costs))
+    if subject.tokens.confirms(subject.claim, needed):
+        return None
+    message = f"{subject}: {validation.format_cost_request(costs)}"
+    return subject.tokens.request(subject.claim, needed, Reason.CONFIRMATION_REQUIRED, message)
 
 
 def _drift_to_correct(
@@ -206,43 +238,110 @@ def _drift_to_correct(
     return tuple(each for each in diffs if each not in spec_changes and _is_correctable(subject, each, diffs))
 
 
-def _missing_confirmation(subject: ReconcileInput) -> str | None:
-    """Return the hash that confirms a costly change, or None if the annotation already confirms it.
-
-    A reference can resolve to another object while the spec stays the same. The hash of the spec therefore does not
-    confirm a change that includes a resolved name.
-    """
-    resolved = hashes.resolved_hash(subject.kind, subject.spec, subject.spec_hash)
-    referenced = {field.name for _, field in hashes.referenced_fields(subject.kind, subject.spec)}
-    required = subject.spec_hash if referenced.isdisjoint(map(hashes.top_level_name, subject.changed)) else resolved
-    return None if subject.confirmed_hash in (required, resolved) else required
+def _change_hashes(subject: ReconcileInput, names: Iterable[str]) -> frozenset[str]:
+    return hashes.change_hashes(subject.kind, subject.written or subject.spec, names)
 
 
-def promotion_field(subject: ReconcileInput) -> str | None:
-    """Return the name of the field that requests a promotion, or None unless the spec sets one. See `Failover`."""
-    if subject.kind.failover is None:
-        return None
-    name = subject.kind.failover.promotion
-    return next((each.name for each in subject.kind.fields if each.name == name and each.value(subject.spec)), None)
+def _recreation_hashes(subject: ReconcileInput, unsafe: Iterable[FieldDiff]) -> frozenset[str]:
+    return hashes.recreation_hashes(subject.kind, subject.written or subject.spec, (each.name for each in unsafe))
 
 
-def is_promotion_used(subject: ReconcileInput, decision: Decision, observed: ObservedState | None) -> bool:
-    """Return True if the requested promotion must never be sent from now on.
+def _unsafe(diffs: Iterable[FieldDiff]) -> tuple[FieldDiff, ...]:
+    return tuple(each for each in diffs if each.change in _UNSAFE_CHANGES)
 
-    It has taken effect, or its object is new to the resource. A confirmation that stayed in the manifest would
-    otherwise revert a later failover, or promote an empty secondary.
-    """
-    if isinstance(decision, Create | Recreate | RecordOwnership):
-        return True
-    if not isinstance(observed, Observation) or observed.cached:
+
+def _is_ours(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if the observation is of the owned object, and the role can read it."""
+    if observed.unreadable or not observed.has_created_on:
         return False
-    return promotion_field(subject) in subject.changed and not subject.kind.role_conflict(subject.spec, observed)
+    return matches_ownership(subject.ownership, subject.kind, observed)
+
+
+def outstanding_token(subject: ReconcileInput) -> Token | None:
+    """Return the token in the annotation if it is valid and all its values are those of the spec, or None.
+
+    A token that is set before the change of the spec is not outstanding yet.
+    """
+    if (token := subject.tokens.valid(subject.claim)) is None:
+        return None
+    declared = _change_hashes(subject, (each.name for each in subject.kind.fields))
+    declared |= hashes.all_recreation_hashes(subject.kind, subject.written or subject.spec)
+    return token if token.hashes <= declared else None
+
+
+def after_confirmed_changes(subject: ReconcileInput, observed: ObservedState | None) -> ClaimSpec | None:
+    """Return the claim in which the token and the one-time entries are used, if their changes are observed done.
+
+    This depends only on the object, so a crash after the statement cannot leave them usable.
+    """
+    claim = subject.claim
+    if claim is None or not isinstance(observed, Observation) or observed.details is None or observed.cached:
+        return claim
+    token, entries = (
+        outstanding_token(subject),
+        unused_entries(claim, subject.kind.alter.one_time_entries(subject.spec)),
+    )
+    if not (token or entries) or not _is_ours(subject, observed):
+        return claim
+    diffs = _compute_diffs(subject, observed)
+    unread = {each.name for each in diff.unobservable_fields(subject.kind, subject.spec, observed, subject.tracked)}
+    differing = {each.name for each in diffs}
+    done = [each for each in entries if each not in differing and hashes.top_level_name(each) not in unread]
+    claim = with_entries_used(claim, done)
+    if token and token.hashes.isdisjoint(_pending_hashes(subject, observed, diffs)):
+        return with_tokens_used(claim, subject.tokens.now)
+    return claim
+
+
+def _pending_hashes(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> set[str]:
+    """Return the hashes of the changes that are not done yet, and that a token may confirm."""
+    changes = (each for each in diffs if is_spec_change(subject, each) and each.change.in_place)
+    sent = (each.name for change in changes for each in statements.applied_with(subject.kind, change, diffs))
+    pending = set(_change_hashes(subject, sent))
+    if unsafe := _unsafe(diffs):
+        pending |= _recreation_hashes(subject, unsafe)
+    if subject.kind.health and isinstance(subject.kind.health.check(observed), Broken):
+        pending |= _recreation_hashes(subject, ())
+    return pending
+
+
+def decide_disabling(subject: ReconcileInput, observed: ObservedState | None) -> Update | None:
+    """Return the update that only disables or suspends the object as the spec asks, or None if there is none.
+
+    It is sent while the rest of the spec is blocked or fails, because it must not wait for either.
+    """
+    kind, spec = subject.kind, subject.spec
+    names = {
+        each.name
+        for each in kind.fields
+        if each.name in DISABLING_VALUES and each.value(spec) is DISABLING_VALUES[each.name]
+    }
+    if not names or not isinstance(observed, Observation) or not _may_alter(subject, observed):
+        return None
+    diffs = _compute_diffs(subject, observed)
+    spec_changes = tuple(each for each in diffs if is_spec_change(subject, each))
+    drift = _drift_to_correct(subject, spec_changes, diffs)
+    disabling = tuple(
+        each
+        for each in (*spec_changes, *drift)
+        if each.name in names and each.change is Change.ALTER and statements.applied_with(kind, each, diffs) == (each,)
+    )
+    return Update(disabling, tuple(each for each in disabling if each in drift)) if disabling else None
+
+
+def _may_alter(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True unless the state of the object or its claim forbids every update."""
+    if subject.claim is None or subject.claim.lifecycle.intent or not _is_ours(subject, observed):
+        return False
+    if subject.kind.health and isinstance(subject.kind.health.check(observed), Unmanageable):
+        return False
+    return subject.update_attempts < MAX_UPDATE_ATTEMPTS and not subject.kind.role_conflict(subject.spec, observed)
 
 
 def _is_correctable(subject: ReconcileInput, drift: FieldDiff, diffs: tuple[FieldDiff, ...]) -> bool:
     """Return True if the drift can be corrected at no cost.
 
-    A confirmation does not apply to drift. It stays in the manifest, and must not revert a later failover, for example.
+    A confirmation does not apply to drift. It was given for a change of the spec.
     """
     sent = statements.applied_with(subject.kind, drift, diffs)
     return drift.change.in_place and not any(each.cost for each in sent)
@@ -267,9 +366,7 @@ def is_applied_but_unhealthy(subject: ReconcileInput, observed: Observation) -> 
 
 def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple[FieldDiff, ...]:
     """Return the external changes to an object that we own."""
-    if not isinstance(observed, Observation) or observed.unreadable or not observed.has_created_on:
-        return ()
-    if not matches_ownership(subject.ownership, subject.kind, observed):
+    if not isinstance(observed, Observation) or not _is_ours(subject, observed):
         return ()
     diffs = _compute_diffs(subject, observed)
     return tuple(each for each in diffs if not is_spec_change(subject, each))
@@ -278,7 +375,7 @@ def find_drift(subject: ReconcileInput, observed: ObservedState | None) -> tuple
 def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[FieldDiff, ...]:
     """Return the diffs, each with the operation that it needs in this account."""
     kind, target, spec = subject.kind, subject.target, subject.spec
-    tracked = {*subject.tracked, *fields_set_on_deletion(subject)}
+    tracked = {*subject.tracked, *fields_set_on_deletion(subject)} - _never_applied(subject, observed)
     diffs = tuple(
         _with_cost_remedy(subject, each)
         for each in diff.diff_fields(kind, spec, observed, tracked, subject.unsent)
@@ -293,6 +390,14 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
         with_overlap(subject, observed, diffs),
         unsupported=subject.create_or_alter_unsupported,
     )
+
+
+def _never_applied(subject: ReconcileInput, observed: Observation) -> set[str]:
+    """Return the fields that were added to the spec and removed again, and that Snowflake has never accepted."""
+    removed = (
+        each for each in subject.kind.fields if each.name in subject.tracked and each.value(subject.spec) is None
+    )
+    return {each.name for each in removed if hashes.unchanged_marker(each, observed) in subject.tracked}
 
 
 def _is_actionable(subject: ReconcileInput, difference: FieldDiff) -> bool:
@@ -338,18 +443,6 @@ def _reapply_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[
             yield FieldDiff("", value, value, change, message=message, restored=restored, field=field)
 
 
-def _force_new_pending(subject: ReconcileInput) -> bool:
-    """Return True if force-new names this spec and has not been applied yet.
-
-    The annotation stays in the manifest, so later drift must not recreate the object a second time.
-    """
-    return subject.force_new_hash == subject.spec_hash and not _force_new_applied(subject)
-
-
-def _force_new_applied(subject: ReconcileInput) -> bool:
-    return subject.ownership is not None and subject.ownership.force_new == subject.spec_hash
-
-
 def _decide_recreate(
     subject: ReconcileInput, unsafe: tuple[FieldDiff, ...], health_error: str | None
 ) -> Recreate | Blocked:
@@ -363,18 +456,33 @@ def _decide_recreate(
 
 def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
     if any(each.change is Change.RECREATE for each in rejected):
-        message = validation.format_recreate_denial(
-            subject.kind, map(str, rejected), subject.spec_hash, already_applied=_force_new_applied(subject)
-        )
+        message = f"{subject}: {format_diffs(rejected)}. This requires recreating the object."
+        message += " To keep it, revert the change."
         for remedy in dict.fromkeys(each.remedy for each in rejected if each.remedy):
             message += f" {remedy[0].upper()}{remedy[1:]}."
-        return Blocked(Reason.IMMUTABLE_FIELD, f"{subject}: {message}")
+        return _request_recreation(subject, rejected, Reason.IMMUTABLE_FIELD, message)
     details = ". ".join(each.message_with_remedy for each in rejected)
     message = f"{subject}: the change is blocked because it would lose data. {details}."
-    if not all(each.remedy for each in rejected):
-        hint = validation.force_new_hint(subject.kind, subject.spec_hash, already_applied=_force_new_applied(subject))
-        message += f" To keep the object, revert the change. {hint}"
-    return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
+    if all(each.remedy for each in rejected):
+        return Blocked(Reason.DESTRUCTIVE_CHANGE, message)
+    message += " To keep the object, revert the change."
+    return _request_recreation(subject, rejected, Reason.DESTRUCTIVE_CHANGE, message)
+
+
+def _request_recreation(subject: ReconcileInput, unsafe: Iterable[FieldDiff], reason: Reason, message: str) -> Blocked:
+    message += f" {validation.format_recreation_request(subject.kind)}"
+    return subject.tokens.request(subject.claim, _recreation_hashes(subject, unsafe), reason, message)
+
+
+def _with_recreation_remedy(subject: ReconcileInput, diffs: tuple[FieldDiff, ...]) -> tuple[FieldDiff, ...]:
+    """Add a token to the drift that only a recreation corrects. After a loss of the status, any change is drift."""
+    last = next((each for each in reversed(diffs) if each.change is Change.RECREATE and not each.remedy), None)
+    if last is None:
+        return diffs
+    token = subject.tokens.issue(subject.claim, _recreation_hashes(subject, _unsafe(diffs)))
+    cost = subject.kind.recreation_cost or "its data is lost"
+    remedy = f"only a recreation corrects this, and then {cost}; to confirm that, set the annotation {CONFIRM}={token}"
+    return tuple(replace(each, remedy=remedy) if each is last else each for each in diffs)
 
 
 def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordOwnership | Blocked:

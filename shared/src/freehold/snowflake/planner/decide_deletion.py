@@ -261,7 +261,7 @@ def drop_blocker(
 def retention_reason(subject: ReconcileInput) -> str | None:
     """Return the reason the object must be neither dropped nor recreated, or None.
 
-    The kind's default policy is no such reason, because force-new is explicit consent to the DROP.
+    The kind's default policy is no such reason, because a confirmation is explicit consent to the DROP.
     """
     return _requested_retention_reason(subject) or _adoption_retention_reason(subject)
 

@@ -12,41 +12,67 @@ import orjson
 from freehold.api.model import Model
 from freehold.base.identifiers import qualified
 from freehold.base.identity import digest
+from freehold.claims.confirmation import Token, short_hash
 from freehold.snowflake.model.capabilities import DetailListing
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import Property, SpecField, tracked_values
-from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 
 _FIELD_HASH_LENGTH = 8
 """Length of a field hash, in characters. 40 bits are enough to distinguish two values of one field."""
 
 
-def spec_hash(kind: Kind, spec: SnowflakeSpec) -> str:
-    """Return the hash of the spec's object fields, as the user wrote them.
+def change_hashes(kind: Kind, spec: SnowflakeSpec, names: Iterable[str]) -> frozenset[str]:
+    """Return the hashes by which a token confirms a costly change in place of these fields, or of parts of them.
 
-    References are hashed unresolved, so the result depends only on the spec. The provider and policies are excluded.
+    `spec` is as the user wrote it. Its references are not resolved, so that the hashes are the same in every account.
     """
-    return _hash({each.name: value for each in kind.fields if (value := getattr(spec, each.attribute)) is not None})
+    return _value_hashes("alter", kind, spec, names)
 
 
-def referenced_fields(kind: Kind, spec: SnowflakeSpec) -> list[tuple[SpecField, SpecField]]:
-    """Return (field that has a reference at any depth, field that receives the resolved name)."""
-    names = {top_level_name(each.field) for each in find_references(spec, "")}
-    fields = {each.attribute: each for each in kind.fields}
-    return [(each, fields[each.property.resolves_to or each.attribute]) for each in kind.fields if each.name in names]
+def recreation_hashes(kind: Kind, spec: SnowflakeSpec, names: Iterable[str]) -> frozenset[str]:
+    """Like `change_hashes`, for a recreation. Without names, its cause is that the object is broken."""
+    return _value_hashes("recreate", kind, spec, list(names) or [""])
+
+
+def all_recreation_hashes(kind: Kind, spec: SnowflakeSpec) -> frozenset[str]:
+    """Return the `recreation_hashes` for every cause."""
+    return recreation_hashes(kind, spec, ["", *(each.name for each in kind.fields)])
+
+
+def names_recreation(kind: Kind, spec: SnowflakeSpec, annotations: Mapping[str, str]) -> bool:
+    """Return True if the annotations have a token for a recreation with this spec, whatever its time."""
+    token = Token.of(annotations)
+    return token is not None and not token.hashes.isdisjoint(all_recreation_hashes(kind, spec))
+
+
+def _value_hashes(operation: str, kind: Kind, spec: SnowflakeSpec, names: Iterable[str]) -> frozenset[str]:
+    field_names = {each.attribute: each.name for each in kind.fields}
+    values: dict[str, dict[str, object]] = {top_level_name(each): {} for each in names}
+    for each in kind.fields:
+        # A reference counts as part of the field that it resolves to.
+        name = field_names[each.property.resolves_to or each.attribute]
+        if name in values and (value := getattr(spec, each.attribute)) is not None:
+            values[name][each.name] = value
+    return frozenset(short_hash(_hash([operation, kind.name, name, value])) for name, value in values.items())
+
+
+def unchanged_marker(field: SpecField, observation: Observation) -> str | None:
+    """Return a tracked name that records the observed value of a field before the first attempt to set it.
+
+    While the object has that value, the field was never applied and needs no reset. Return None if the value is
+    unknown, or if a reset of the field never needs a confirmation.
+    """
+    prop = field.property
+    if not (prop.recreate_when or prop.cost) or (value := prop.read(observation)) is UNKNOWN:
+        return None
+    return f"before:{field.name}={_hash(prop.format_value(value))[:_FIELD_HASH_LENGTH]}"
 
 
 def top_level_name(path: str) -> str:
     """Return the field of the spec that a path such as `columns[A].comment` starts with."""
     return re.split(r"[.\[]", path, maxsplit=1)[0]
-
-
-def resolved_hash(kind: Kind, spec: SnowflakeSpec, written_hash: str) -> str:
-    """Return a hash of the `spec_hash` and the names that the references of the spec were resolved to."""
-    names = {field.name: getattr(spec, field.attribute) for _, field in referenced_fields(kind, spec)}
-    return _hash([written_hash, names])
 
 
 def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:

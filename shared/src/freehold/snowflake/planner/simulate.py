@@ -7,13 +7,14 @@ from dataclasses import replace
 
 from freehold.api.reasons import Blocked
 from freehold.base.sql import Sql
+from freehold.claims.confirmation import with_entries_used, with_tokens_used
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import Change, Phase, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import diff, hashes, statements
-from freehold.snowflake.planner.decide import decide, promotion_field
+from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.diff import with_new_ownership
 from freehold.snowflake.planner.state import (
     Absence,
@@ -43,8 +44,9 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
             observed.created_on, value_hash, origin=decision.origin, role=subject.role, time=observed.created_on
         )
         owned_claim = claim.with_lifecycle(proof=proof, create_attempt=None, intent=None)
+        owned_claim = with_tokens_used(owned_claim, subject.tokens.now)
+        owned_claim = with_entries_used(owned_claim, subject.kind.alter.one_time_entries(subject.spec))
         all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
-        all_fields -= {promotion_field(subject)}
         return simulate(with_new_ownership(replace(subject, claim=owned_claim), decision.origin, all_fields), observed)
     if isinstance(decision, Observe | RecordOwnership | ClearIntent):
         raise TypeError(f"unexpected decision {decision} for {subject}, which is already observed and claimed")
@@ -65,6 +67,8 @@ def plan_statements(
     """
     kind, target, spec = subject.kind, subject.target, subject.spec
     match decision, observed:
+        case Recreate(), _ if kind.can_replace:
+            return [kind.build_replace(target, spec), *plan_create(kind, target, spec)[1:]]
         case ((Create() | Recreate()), _):
             row = observed.row if isinstance(observed, Observation) else None
             drops = (

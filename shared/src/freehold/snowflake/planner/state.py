@@ -15,12 +15,13 @@ from typing import Literal
 from freehold.api.annotations import ABANDON, ABANDON_DEPENDENTS, TRANSFER_ANNOTATION, is_abandoned, is_force_destroy
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
+from freehold.claims.confirmation import Tokens, unused_entries
 from freehold.claims.model import AttachmentProof, ClaimSpec, Holder, ObjectProof, OwnershipProof
 from freehold.claims.rules import transfer_target
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.planner import hashes
@@ -69,9 +70,8 @@ class ReconcileInput:
         unsent: Names of the fields whose value may not have been applied yet. Used if the value cannot be observed.
         digests: The last known value of the `Property.digest` column, by field name.
         overlap: State of the grace period of a replaced value, or None if none was started. See `Overlap`.
-        force_new_hash: Value of the force-new annotation, or None.
-        confirmed_hash: Value of the confirm-change annotation, or None.
-        spec_hash: Hash of the spec as written, which these two must match. See also `hashes.resolved_hash`.
+        tokens: The confirmation in the annotation, and those that the conditions offer.
+        written: The spec before its references and Secrets were resolved, or None if that is `spec`.
         create_or_alter_unsupported: The account does not support CREATE OR ALTER for this kind.
         update_attempts: Number of consecutive updates that did not converge.
         abandoned: An annotation requests that the object be left in Snowflake.
@@ -99,9 +99,8 @@ class ReconcileInput:
     unsent: frozenset[str] = frozenset()
     digests: Mapping[str, str] = field(default_factory=dict)
     overlap: Literal["active", "expired"] | None = None
-    force_new_hash: str | None = None
-    confirmed_hash: str | None = None
-    spec_hash: str = ""
+    tokens: Tokens = field(default_factory=Tokens)
+    written: SnowflakeSpec | None = None
     create_or_alter_unsupported: bool = False
     update_attempts: int = 0
     abandoned: bool = False
@@ -155,14 +154,14 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Recreate:
-    """Drop the object, unless that is blocked, and create it again. The user requested this with force-new."""
+    """Drop the object, unless that is blocked, and create it again. The user has confirmed this."""
 
     diffs: tuple[FieldDiff, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class ClearIntent:
-    """Clear the intent of a DROP that had no effect, then decide again."""
+    """Clear the intent of a DROP or a CREATE OR REPLACE that had no effect, then decide again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -221,6 +220,11 @@ def is_spec_change(subject: ReconcileInput, diff: FieldDiff) -> bool:
     """
     name = diff.name
     item, bracket, _ = name.partition("]")
+    if is_promotion(subject.kind, diff):
+        # Only its confirmation decides, whatever the status tracks.
+        return True
+    if diff.change is Change.CONFIRMED_DESTRUCTIVE and not unused_entries(subject.claim, [name]):
+        return False
     if not subject.changed.isdisjoint((name, *diff.causes)) or name in fields_set_on_deletion(subject):
         return True
     if subject.overlap and (overlap := subject.kind.alter.overlap) and name == overlap.spare and diff.reset:
@@ -228,6 +232,11 @@ def is_spec_change(subject: ReconcileInput, diff: FieldDiff) -> bool:
     if name in subject.unsent and diff.observed is UNKNOWN:
         return True
     return name not in subject.tracked and item + bracket in subject.changed
+
+
+def is_promotion(kind: Kind, diff: FieldDiff) -> bool:
+    """Return True if correcting the diff is a failover. See `Failover`."""
+    return kind.failover is not None and diff.name == kind.failover.promotion
 
 
 def fields_set_on_deletion(subject: ReconcileInput) -> tuple[str, ...]:

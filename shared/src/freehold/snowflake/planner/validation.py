@@ -7,7 +7,6 @@ from functools import cache
 from typing import Any
 
 from freehold.api.access import WILDCARD
-from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.api.model import Model, nested_model
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import ClausePosition, spec_fields
@@ -107,12 +106,12 @@ def _iter_values(path: str, value: object) -> Iterator[tuple[str, object]]:
 
 def recreate_errors(
     kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec, known: diff.ItemDiffs | None = None
-) -> tuple[str, ...]:
-    """Return a message for each spec change that requires recreating the object."""
-    return tuple(
-        f"spec.{field.name} cannot be {_format_change(field.property.format_value, before, after)}"
+) -> dict[str, str]:
+    """Return a message for each spec change that requires recreating the object, by the path of its field."""
+    return {
+        field.name: f"spec.{field.name} cannot be {_format_change(field.property.format_value, before, after)}"
         for field, before, after in diff.changes_requiring_recreate(kind, old, new, known)
-    )
+    }
 
 
 def _format_change(format_value: Callable[[Any], str], before: object, after: object) -> str:
@@ -139,33 +138,14 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
     )
 
 
-def format_recreate_denial(kind: Kind, changes: Iterable[str], spec_hash: str, *, already_applied: bool = False) -> str:
-    """Format the denial message for changes that require recreation. See `force_new_hint` for the arguments."""
-    hint = force_new_hint(kind, spec_hash, already_applied=already_applied)
-    return f"{'; '.join(changes)}. This requires recreating the object. To keep it, revert the change. {hint}"
-
-
-def force_new_hint(kind: Kind, spec_hash: str, *, already_applied: bool = False) -> str:
-    """Return instructions for confirming recreation and data loss for this spec, unless force-new was used for it."""
-    if already_applied:
-        return (
-            f"To drop and recreate it, change another field too, because the annotation {FORCE_NEW_ANNOTATION} "
-            "was already applied to this spec."
-        )
-    annotate = f"annotate it with {FORCE_NEW_ANNOTATION}={spec_hash}"
+def format_recreation_request(kind: Kind) -> str:
+    """Return the cost of a recreation, followed by the start of the sentence that asks for its confirmation."""
     if kind.recreation_cost:
-        return f"If it is recreated, {kind.recreation_cost}. To drop and recreate it, {annotate}."
-    return f"To drop and recreate it, losing its data, {annotate}."
+        return f"If it is recreated, {kind.recreation_cost}. To drop and recreate it"
+    return "To drop and recreate it, losing its data"
 
 
-def format_confirmation_request(costs: Iterable[tuple[str, str]], confirming_hash: str | None) -> str:
-    """Format the request to confirm changes, each given as (field, cost). The hash is None if it is not known."""
+def format_cost_request(costs: Iterable[tuple[str, str]]) -> str:
+    """Like `format_recreation_request`, for changes in place. Each is given as (field, cost)."""
     changes = "; ".join(f"if {name} is changed, {cost}" for name, cost in dict.fromkeys(costs))
-    if confirming_hash is None:
-        return f"{changes}. To confirm this, set {CONFIRM_CHANGE} to the hash from `freehold plan` or the condition."
-    return f"{changes}. To confirm this, annotate the resource with {CONFIRM_CHANGE}={confirming_hash}."
-
-
-def force_new_confirmed(annotations: Mapping[str, str], spec_hash: str) -> bool:
-    """Return True if the force-new annotation matches the spec hash."""
-    return annotations.get(FORCE_NEW_ANNOTATION) == spec_hash
+    return f"{changes}. To confirm this"

@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import pairwise
 
 from freehold.api.access import WILDCARD, Operation
-from freehold.api.annotations import FORCE_DESTROY, FORCE_NEW_ANNOTATION, is_force_destroy
+from freehold.api.annotations import CONFIRM, FORCE_DESTROY, is_force_destroy
 from freehold.api.text import Verb
 from freehold.base.identifiers import qualified, unquote
 from freehold.base.identity import Binding, Name, namespace_class_of
@@ -18,6 +18,7 @@ from freehold.snowflake.kinds.grants.access_grants import role_part
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject, accepts_sql, sql_texts
+from freehold.snowflake.planner.hashes import names_recreation
 from freehold.snowflake.sql import expressions
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
 
@@ -147,9 +148,9 @@ class AccessRequest:
         if is_force_destroy(self.annotations) and not (kind.is_grant or kind.is_role):
             description = f"dropping {self._target} with its contents"
             yield RequiredOperation(Operation.FORCE_DESTROY, FORCE_DESTROY, description, "Remove the annotation")
-        if self.spec and FORCE_NEW_ANNOTATION in self.annotations and kind.holds_data:
+        if self.spec and kind.holds_data and names_recreation(kind, self.spec, self.annotations):
             description = f"dropping the data of {self._target}"
-            yield RequiredOperation(Operation.FORCE_DESTROY, FORCE_NEW_ANNOTATION, description, "Remove the annotation")
+            yield RequiredOperation(Operation.FORCE_DESTROY, CONFIRM, description, "Remove the annotation")
         if self.spec and self.role in (None, provider_role) and (cause := _code_field(kind, self.spec)):
             description = f"running the code of {self._target} as the ProviderConfig's own role"
             yield RequiredOperation(Operation.RUN_SQL, cause, description, "Set spec.useRole to a role of your team")

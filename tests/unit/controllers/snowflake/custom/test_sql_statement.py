@@ -10,9 +10,10 @@ import pytest
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown, SecretNotFound, SnowflakeError
-from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_hash
+from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from tests.harness.claim_records import offered_token
 from tests.harness.fakes.reconciler import ACCOUNT, CrashPoint
 from tests.harness.fakes.sql_statement import INSERT, OBSERVE, PATH, REVERT, SECOND, SqlStatementEnv
 
@@ -154,19 +155,24 @@ async def test_one_row_must_match_all_expectations(expected: list[Any], row: Row
     assert env.claims == []
 
 
-async def test_changed_script_requires_force_new_and_reverts_first() -> None:
+async def test_changed_script_requires_a_confirmation_and_reverts_first() -> None:
     env = SqlStatementEnv(revert=REVERT)
     await env.settle()
     env.edit(execute=SECOND)
     await env.settle()
     assert env.condition()[1] == "ImmutableField"
-    script_hash = execute_hash(SQLStatementSpec(execute=SECOND))
-    assert script_hash in env.condition()[2]
-    env.edit({"freehold.dev/force-new": script_hash}, execute=SECOND)
+    confirmation = {"freehold.dev/confirm": offered_token(env.condition()[2])}
+    env.edit(confirmation, execute=SECOND)
     await env.settle()
     await env.settle()
     assert env.snowflake.ran == [INSERT, REVERT, SECOND]
     assert env.condition()[0] == "True"
+    env.edit(env.confirmation(INSERT), execute=INSERT)
+    await env.settle()
+    env.edit(confirmation, execute=SECOND)
+    await env.settle()
+    assert env.snowflake.ran == [INSERT, REVERT, SECOND, REVERT, INSERT]
+    assert "was used already" in env.condition()[2]
 
 
 async def test_rejected_revert_does_not_block_restoring_the_script() -> None:
@@ -174,7 +180,7 @@ async def test_rejected_revert_does_not_block_restoring_the_script() -> None:
     await env.settle()
     env.snowflake.reject("", SnowflakeError("no", number=1003, sqlstate="42000"))
     env.snowflake.hook = lambda text, _when: env.snowflake.before(text) if text == REVERT else None
-    env.edit({"freehold.dev/force-new": execute_hash(SQLStatementSpec(execute=SECOND))}, execute=SECOND)
+    env.edit(env.confirmation(SECOND), execute=SECOND)
     await env.settle()
     assert env.condition()[1] == "TerminalError"
     env.edit(execute=INSERT)

@@ -1,7 +1,7 @@
 """Golden cases of the custom kinds, which manage no Snowflake object.
 
 SQLStatement: `rows` is the result of the observe query, and `effect` is its result while the execute statement is the
-last one that ran. `last` holds the fields that differed in a previously applied spec. `deleted` and `forceNew` are the
+last one that ran. `last` holds the fields that differed in a previously applied spec. `deleted` and `confirmed` are the
 user's actions since then. `sends` lists the statements expected from that point, and `stops` is the reason if the
 reconcile is blocked.
 
@@ -16,10 +16,8 @@ from typing import Any
 import pytest
 import yaml
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
-from freehold.snowflake.kinds.custom.sql_statement import SQLStatementSpec, execute_hash
 from tests.harness.fakes.sql_statement import SqlStatementEnv
 
 
@@ -36,8 +34,8 @@ async def test_sql_statements_match_golden_cases(case: dict[str, Any]) -> None:
     env.snowflake.query_rows = lambda: tuple(case.get("effect" if ran[-1:] == [spec["execute"]] else "rows", ()))
     if "last" in case:
         await env.settle()
-        annotations = {FORCE_NEW_ANNOTATION: execute_hash(SQLStatementSpec.model_validate(spec))}
-        env.edit(annotations if case.get("forceNew") else None, **spec)
+        annotations = env.confirmation(spec["execute"])
+        env.edit(annotations if case.get("confirmed") else None, **spec)
     if case.get("deleted"):
         env.delete()
     before = len(ran)

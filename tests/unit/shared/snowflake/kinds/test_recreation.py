@@ -1,4 +1,4 @@
-"""Lists every field that can require force-new. A field may do so only if Snowflake cannot change it in place."""
+"""Lists every field that can require a recreation. A field may do so only if Snowflake cannot change it in place."""
 
 from __future__ import annotations
 

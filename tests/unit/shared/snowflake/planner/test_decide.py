@@ -10,6 +10,7 @@ import pytest
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding
+from freehold.claims.confirmation import Token, Tokens, short_hash
 from freehold.claims.model import (
     Account,
     AttachmentProof,
@@ -26,7 +27,7 @@ from freehold.snowflake.model.capabilities import Broken, DropBlocker, DropOptio
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Observation, Parameter
 from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner import diff
+from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.decide_deletion import (
     blockers_to_check,
@@ -53,6 +54,7 @@ from freehold.snowflake.planner.state import (
     Update,
 )
 from freehold.snowflake.sql import bindings
+from tests.harness.claim_records import offered_token
 
 CREATED_ON = datetime(2026, 11, 30, 12, 0, tzinfo=UTC)
 BEFORE, AFTER = CREATED_ON - timedelta(seconds=5), CREATED_ON + timedelta(seconds=5)
@@ -328,32 +330,39 @@ def test_deletion_waits_for_managed_children() -> None:
     assert "Schema n/a, Schema n/b" in blocked.message
 
 
-FORCE_NEW_DONE = {
-    "proof": ObjectProof(origin="created", created_on=CREATED_ON, role="R", time=CREATED_ON, force_new="hash")
-}
+ISSUED = CREATED_ON + timedelta(hours=1)
+TOKEN_USED = {**CREATED, "confirmed_at": ISSUED}
+
+
+def with_token(inputs: ReconcileInput, values: str | None) -> ReconcileInput:
+    """Add a token for any recreation with the input's spec ("hash"), for other values, or none."""
+    own = hashes.all_recreation_hashes(inputs.kind, inputs.spec)
+    token = Token(ISSUED, own if values == "hash" else frozenset({short_hash(values or "")}))
+    return replace(inputs, tokens=Tokens(ISSUED + timedelta(hours=1), token if values else None))
+
 
 KIND_WITH_HEALTH_CHECK = replace(
     WAREHOUSE, health=Health(check=lambda seen: Broken(str(seen.row["comment"])) if seen.row["comment"] else None)
 )
 
 HEALTH_CASES = [
-    # id, claim, force-new hash, observation, expected
+    # id, claim, values of the token, observation, expected
     ("healthy object is not modified", CREATED, None, OBSERVED, InSync),
     ("unusable object is reported", CREATED, None, COMMENTED, Reason.UNUSABLE),
-    ("unusable object is recreated with force-new", CREATED, "hash", COMMENTED, Recreate),
-    ("once", FORCE_NEW_DONE, "hash", COMMENTED, Reason.UNUSABLE),
+    ("unusable object is recreated with a token", CREATED, "hash", COMMENTED, Recreate),
+    ("once", TOKEN_USED, "hash", COMMENTED, Reason.UNUSABLE),
     ("healthy object is not recreated", CREATED, "hash", OBSERVED, InSync),
 ]
 
 
 @pytest.mark.parametrize(
-    ("claim", "force_new_hash", "state", "expected"), [pytest.param(*case[1:], id=case[0]) for case in HEALTH_CASES]
+    ("claim", "token", "state", "expected"), [pytest.param(*case[1:], id=case[0]) for case in HEALTH_CASES]
 )
-def test_broken_object_is_recreated_only_with_force_new(
-    claim: dict[str, Any], force_new_hash: str | None, state: Observation, expected: Any
+def test_broken_object_is_recreated_only_with_a_token(
+    claim: dict[str, Any], token: str | None, state: Observation, expected: Any
 ) -> None:
     inputs = replace(
-        reconcile_input("Warehouse", {}, claim, force_new_hash=force_new_hash, spec_hash="hash"),
+        with_token(reconcile_input("Warehouse", {}, claim), token),
         kind=KIND_WITH_HEALTH_CHECK,
     )
     decision = decide(inputs, state)
@@ -365,12 +374,12 @@ def test_broken_object_is_recreated_only_with_force_new(
         assert isinstance(decision, expected)
 
 
-@pytest.mark.parametrize("force_new_hash", [None, "hash"])
-def test_unmanageable_object_is_neither_altered_nor_recreated(force_new_hash: str | None) -> None:
+@pytest.mark.parametrize("token", [None, "hash"])
+def test_unmanageable_object_is_neither_altered_nor_recreated(token: str | None) -> None:
     kind = replace(
         WAREHOUSE, health=Health(check=lambda observation: Unmanageable(f"has comment {observation.row['comment']}"))
     )
-    inputs = reconcile_input("Warehouse", {"comment": "ours"}, CREATED, force_new_hash=force_new_hash, spec_hash="hash")
+    inputs = with_token(reconcile_input("Warehouse", {"comment": "ours"}, CREATED), token)
     decision = decide(replace(inputs, kind=kind), COMMENTED)
     assert isinstance(decision, Blocked)
     assert decision.reason is Reason.UNUSABLE
@@ -389,14 +398,14 @@ def test_drop_veto_blocks_deletion_of_owned_object(veto: str | None) -> None:
     assert decision.message.endswith(veto)
 
 
-FORCE_NEW_CASES = [
-    # id, other spec fields, claim, force-new hash, changed fields, expected
+RECREATION_CASES = [
+    # id, other spec fields, claim, values of the token, changed fields, expected
     ("immutable change blocks the reconcile", {}, CREATED, None, TRANSIENT_FIELD, Reason.IMMUTABLE_FIELD),
-    ("force-new recreates the object", {}, CREATED, "hash", TRANSIENT_FIELD, Recreate),
-    ("force-new for another spec is ignored", {}, CREATED, "other", TRANSIENT_FIELD, Reason.IMMUTABLE_FIELD),
-    ("force-new applies to an already applied spec", {}, CREATED, "hash", frozenset(), Recreate),
-    ("force-new applies with detect-only", DETECT, CREATED, "hash", frozenset(), Recreate),
-    ("completed force-new does not recreate on drift", {}, FORCE_NEW_DONE, "hash", frozenset(), ReportDrift),
+    ("a token recreates the object", {}, CREATED, "hash", TRANSIENT_FIELD, Recreate),
+    ("a token for another spec is ignored", {}, CREATED, "other", TRANSIENT_FIELD, Reason.IMMUTABLE_FIELD),
+    ("a token applies to an already applied spec", {}, CREATED, "hash", frozenset(), Recreate),
+    ("a token applies with detect-only", DETECT, CREATED, "hash", frozenset(), Recreate),
+    ("a used token does not recreate on drift", {}, TOKEN_USED, "hash", frozenset(), ReportDrift),
     ("retained object is not recreated", ORPHAN, CREATED, "hash", TRANSIENT_FIELD, Reason.IMMUTABLE_FIELD),
     ("adopted data is not recreated", {}, ADOPTED, "hash", TRANSIENT_FIELD, Reason.IMMUTABLE_FIELD),
     ("adopted data is recreated with explicit Delete", DELETE, ADOPTED, "hash", TRANSIENT_FIELD, Recreate),
@@ -405,36 +414,27 @@ FORCE_NEW_CASES = [
 
 
 @pytest.mark.parametrize(
-    ("spec", "claim", "force_new_hash", "changed", "expected"),
-    [pytest.param(*row[1:], id=row[0]) for row in FORCE_NEW_CASES],
+    ("spec", "claim", "token", "changed", "expected"),
+    [pytest.param(*row[1:], id=row[0]) for row in RECREATION_CASES],
 )
 def test_recreation(
-    spec: dict[str, Any], claim: dict[str, Any], force_new_hash: str | None, changed: frozenset[str], expected: object
+    spec: dict[str, Any], claim: dict[str, Any], token: str | None, changed: frozenset[str], expected: object
 ) -> None:
-    inputs = reconcile_input(
-        "Database",
-        {"transient": False, **spec},
-        claim,
-        force_new_hash=force_new_hash,
-        changed=changed,
-        spec_hash="hash",
-    )
+    inputs = with_token(reconcile_input("Database", {"transient": False, **spec}, claim, changed=changed), token)
     assert comparable(decide(inputs, TRANSIENT), expected) == expected
 
 
-def test_force_new_is_ignored_without_immutable_change() -> None:
-    inputs = reconcile_input(
-        "Database", {"comment": "a"}, CREATED, force_new_hash="hash", changed=COMMENT, spec_hash="hash"
-    )
+def test_token_is_ignored_without_immutable_change() -> None:
+    inputs = with_token(reconcile_input("Database", {"comment": "a"}, CREATED, changed=COMMENT), "hash")
     assert isinstance(decide(inputs, COMMENTED), Update)
 
 
-def test_immutable_change_message_includes_force_new_hash() -> None:
-    inputs = reconcile_input("Database", {"transient": False}, CREATED, changed=TRANSIENT_FIELD, spec_hash="hash")
+def test_immutable_change_message_includes_token() -> None:
+    inputs = reconcile_input("Database", {"transient": False}, CREATED, changed=TRANSIENT_FIELD)
     blocked = decide(inputs, TRANSIENT)
     assert isinstance(blocked, Blocked)
     assert "transient is true, should be false" in blocked.message
-    assert "freehold.dev/force-new=hash" in blocked.message
+    assert offered_token(blocked.message)
 
 
 @pytest.mark.parametrize("state", [None, OBSERVED, ABSENT, NOT_VISIBLE])

@@ -33,13 +33,15 @@ def test_only_changes_that_alter_cannot_make_require_recreation(
     assert [field.name for field, *_ in diff.changes_requiring_recreate(KINDS[kind], before, after)] == recreated
 
 
-def test_spec_hash_excludes_provider_and_policies() -> None:
+def test_confirmed_hashes_depend_only_on_the_operation_and_the_named_values() -> None:
     warehouse = KINDS["Warehouse"]
     plain = warehouse.spec.model_validate({"name": "X", "comment": "c"})
-    other = warehouse.spec.model_validate({"name": "X", "comment": "c", "paused": True, "providerRef": {"name": "p"}})
+    other = warehouse.spec.model_validate({"name": "Y", "comment": "c", "paused": True, "providerRef": {"name": "p"}})
     changed = warehouse.spec.model_validate({"name": "X", "comment": "d"})
-    assert hashes.spec_hash(warehouse, plain) == hashes.spec_hash(warehouse, other)
-    assert hashes.spec_hash(warehouse, plain) != hashes.spec_hash(warehouse, changed)
+    confirmed = hashes.change_hashes(warehouse, plain, ["comment"])
+    assert confirmed == hashes.change_hashes(warehouse, other, ["comment"])
+    assert confirmed != hashes.change_hashes(warehouse, changed, ["comment"])
+    assert confirmed.isdisjoint(hashes.all_recreation_hashes(warehouse, plain))
 
 
 THIS_ACCOUNT = {"snowflake_region": "AWS_EU_CENTRAL_1", "account_locator": "FH1"}

@@ -26,7 +26,7 @@ def test_hashes_match_golden_values(case: dict[str, Any]) -> None:
     target = case_targets(kind, spec)[0]
     assert case["hashes"] == {
         "identity": Identity("R.A", kind.object_class, target.binding or Name(target.parts, target.arguments)).hash,
-        "spec": hashes.spec_hash(kind, kind.spec.model_validate(case["spec"])),
+        "token": "".join(sorted(hashes.recreation_hashes(kind, kind.spec.model_validate(case["spec"]), case["spec"]))),
         "applied": hashes.applied_hash(hashes.field_hashes(kind, spec)),
         "value": hashes.desired_value_hash(kind, spec),
     }

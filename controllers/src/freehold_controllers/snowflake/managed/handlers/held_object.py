@@ -6,18 +6,21 @@ same decision or the following one. The decisions are made in `planner/decide.py
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+import logging
+from collections.abc import AsyncIterator, Iterable, Mapping
+from contextlib import asynccontextmanager
 from dataclasses import replace
 from functools import partial
 
-from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Binding, Identity, Name
 from freehold.base.large_inputs import without_blocking
 from freehold.catalog.named_objects import tracked_after_renames
+from freehold.claims.confirmation import Tokens, with_entries_used, with_tokens_used
 from freehold.claims.model import CLAIM, ClaimSpec, ObjectRecord
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Depth, Observation
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import retained
@@ -28,11 +31,12 @@ from freehold.snowflake.planner import diff, hashes, statements
 from freehold.snowflake.planner.decide import (
     Decision,
     after_binding,
+    after_confirmed_changes,
     decide,
+    decide_disabling,
     find_drift,
     is_applied_but_unhealthy,
-    is_promotion_used,
-    promotion_field,
+    outstanding_token,
 )
 from freehold.snowflake.planner.diff import is_row_edit, with_spec_changes
 from freehold.snowflake.planner.overlap import overlap_state
@@ -49,6 +53,7 @@ from freehold.snowflake.planner.state import (
     Recreate,
     ReportDrift,
     Update,
+    is_promotion,
     proof_after_redefinition,
 )
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -65,10 +70,13 @@ from freehold_controllers.snowflake.managed.create import (
 )
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
+from freehold_controllers.snowflake.managed.handlers.replacement import replace_object
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
 from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
+
+_log = logging.getLogger(__name__)
 
 _MAX_DECISIONS = 10
 """Maximum number of decisions in one reconcile. An object that keeps changing is retried later."""
@@ -88,6 +96,7 @@ class HeldObject:
     async def apply(self) -> ObjectResult | None:
         """Bring the object in line with the spec. Raise `ReconcileError` if that is blocked."""
         deps, managed, client, handle = self.ctx.deps, self.managed, self.client, self.handle
+        await handle.record_restore(managed.kind.alter.one_time_entries(managed.spec))
         inputs, tracked = await self.read_inputs()
         if tracked != self.ctx.writer.tracked:
             await self.ctx.writer.write_fields(tracked_parameters=tracked)
@@ -130,9 +139,8 @@ class HeldObject:
             deps.tracker.track(managed.key, Key(CLAIM.kind, "", protected.hash))
         inputs = replace(
             _build_input(ctx, managed, self.client, claim),
-            force_new_hash=managed.force_new,
-            confirmed_hash=managed.object.annotations.get(CONFIRM_CHANGE),
-            spec_hash=self.held.resource.spec_hash,
+            tokens=Tokens.of(managed.object, deps.now),
+            written=self.held.resource.written,
             on_own_object=await retained.is_on_own_object(deps.store, managed.kind, claim),
             container=await read_container_claim(deps, managed, claim),
             # A statement sent just before a crash may still reach Snowflake.
@@ -150,7 +158,7 @@ class HeldObject:
         bound = after_binding(inputs, await client.observe_ignoring_parent(claim.ownership)).claim or claim
         if not bound.ownership:
             await rename.check_not_renaming(self.ctx.deps, managed, claim)
-        await self.handle.replace(bound)
+        await self.handle.replace(with_entries_used(bound, managed.kind.alter.one_time_entries(managed.spec)))
         if bound.ownership:
             message = f"{client.target} was kept earlier and is managed again"
             self.ctx.writer.record_event(Reason.CLAIM_TRANSFERRED, message)
@@ -165,44 +173,107 @@ class HeldObject:
         deps, writer = ctx.deps, ctx.writer
         state: ObservedState | None = None
         # On a newly created or adopted object, no difference counts as drift.
-        all_fields = frozenset({*writer.applied, *(writer.tracked or ())}) - {promotion_field(inputs)}
+        all_fields = frozenset({*writer.applied, *(writer.tracked or ())})
         for _ in range(_MAX_DECISIONS):
             inputs = replace(inputs, claim=handle.spec)
             writer.drift[client.target] = await _find_drift(inputs, state)
             state = await with_ownership_details(client, handle.spec, state)
             inputs = await _record_redefined(handle, inputs, state)
             inputs = await with_new_name(client, deps.store, inputs, state)
+            inputs = await _record_confirmed(handle, inputs, state)
             decision = await _decide(inputs, state)
             await rename.check_decision(deps, managed, handle.spec, decision)
-            inputs = await _record_used_promotion(ctx, inputs, decision, state)
             match decision, state:
                 case Observe(), _:
                     state = with_taken_name(deps, managed, client, handle, await _observe(ctx, client, inputs))
                 case Create(), _:
                     state = await create(deps, managed, client, handle, writer, inputs.changed)
-                    unsent = diff.fields_not_in_create(managed.kind, managed.spec)
-                    inputs = replace(inputs, digests={}, changed=all_fields, edited=frozenset(), unsent=unsent)
+                    inputs = _after_create(inputs, all_fields)
                 case RecordOwnership(origin=origin), Observation() as observed:
                     # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
                     await _record_pending_adoption(ctx, inputs, origin, observed)
+                    inputs = await _track_replacement(writer, inputs, origin)
                     await take_ownership(managed, client, handle, writer, origin, observed)
                     inputs = diff.with_new_ownership(inputs, origin, all_fields)
                     state = await client.observe_or_absence("deep", handle.spec.ownership)
                 case Update() as change, Observation() as observed:
-                    inputs, state = await self._update(inputs, change, observed)
+                    async with self._disabling_after_failure(inputs, observed, change):
+                        inputs, state = await self._update(inputs, change, observed)
                 case Recreate(), Observation() as observed:
-                    # Check for blockers first, so that a blocked drop leaves no intent. Create follows the DROP.
-                    await drop.check_recreatable(deps, managed, handle.spec.identity.identity, client, inputs)
-                    state = await drop.drop(deps, managed, handle, client, observed, "RECREATE")
+                    async with self._disabling_after_failure(inputs, observed):
+                        inputs, state = await self._recreate(inputs, observed, all_fields)
                 case ClearIntent(), _:
                     # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
-                    await handle.clear_intent()
+                    await handle.clear_replacement()
                 case Blocked() as blocked, _:
                     await _record_if_applied(writer, inputs, state)
+                    await self._disable(inputs, state)
                     raise ReconcileError.of(blocked)
                 case (InSync() | ReportDrift()) as result, Observation() as observed:
                     return await self._finish(inputs, result, observed)
         raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
+
+    async def _recreate(
+        self, inputs: ReconcileInput, observed: Observation, all_fields: frozenset[str]
+    ) -> tuple[ReconcileInput, ObservedState]:
+        """Replace the object, or drop it so that the next decision is `Create`. Returns as `_update` does."""
+        deps, managed, client, handle = self.ctx.deps, self.managed, self.client, self.handle
+        # Check for blockers first, so that a blocked drop leaves no intent.
+        await drop.check_recreatable(deps, managed, handle.spec.identity.identity, client, inputs)
+        if not managed.kind.can_replace:
+            return inputs, await drop.drop(deps, managed, handle, client, observed, "RECREATE")
+        state = await replace_object(deps, managed, client, handle, self.ctx.writer, observed, inputs.changed)
+        if handle.spec.ownership == inputs.ownership:
+            return inputs, state
+        return _after_create(inputs, all_fields), state
+
+    @asynccontextmanager
+    async def _disabling_after_failure(
+        self, inputs: ReconcileInput, observed: Observation, change: Update | None = None
+    ) -> AsyncIterator[None]:
+        """Call `_disable` if Freehold or Snowflake refuses the body, unless that has sent only the same `change`."""
+        try:
+            yield
+        except (ReconcileError, SnowflakeError) as error:
+            disabling = await _decide_disabling(inputs, observed) if _is_refusal(error) else None
+            if disabling and (change is None or change.diffs != disabling.diffs):
+                # An earlier statement may have disabled the object already.
+                await self._disable(replace(inputs, claim=self.handle.spec), await self.client.observe("deep"))
+            raise
+
+    async def _disable(self, inputs: ReconcileInput, state: ObservedState | None) -> None:
+        """Send the statements that only disable or suspend the object. A refusal of them is not reported."""
+        change = await _decide_disabling(inputs, state)
+        if change is None or not isinstance(state, Observation):
+            return
+        await self.ctx.writer.track_only(change)
+        try:
+            await update(self.ctx.deps, self.managed, self.client, self.handle, state, change)
+        except (ReconcileError, SnowflakeError) as error:
+            if not _is_refusal(error):
+                raise
+            _log.warning("cannot disable or suspend %s while another change is blocked: %s", self.client.target, error)
+        else:
+            self.ctx.writer.report_update(change)
+
+    @asynccontextmanager
+    async def _using_token_first(self, inputs: ReconcileInput, change: Update) -> AsyncIterator[None]:
+        """End the token before a failover, and restore it only if Snowflake is known to have refused that.
+
+        After a crash, a promotion that was not sent looks like one that a later failover has reverted.
+        """
+        client, handle, before = self.client, self.handle, self.handle.spec.lifecycle.confirmed_at
+        if not any(is_promotion(client.kind, each) for each in change.diffs):
+            yield
+            return
+        await handle.replace(with_tokens_used(handle.spec, inputs.tokens.now))
+        try:
+            yield
+        except (ReconcileError, SnowflakeError) as error:
+            observed = await client.observe("shallow") if _is_refusal(error) else None
+            if observed and client.kind.role_conflict(inputs.spec, observed):
+                await handle.update_lifecycle(confirmed_at=before)
+            raise
 
     async def _update(
         self, inputs: ReconcileInput, change: Update, observed: Observation
@@ -211,7 +282,10 @@ class HeldObject:
         writer, client, handle = self.ctx.writer, self.client, self.handle
         inputs = await writer.start_overlap(inputs, change)
         # Track fields first, as for Create. After a crash, the next reconcile applies the rest.
-        async with writer.tracking(inputs.changed, change, observed) as tracked_change:
+        async with (
+            writer.tracking(inputs.changed, change, observed) as tracked_change,
+            self._using_token_first(inputs, change),
+        ):
             await update(self.ctx.deps, self.managed, client, handle, observed, tracked_change)
         # The update has enabled a user that the deletion of its previous resource had disabled.
         await handle.update_record(ObjectRecord, disabled=None)
@@ -290,6 +364,10 @@ async def _decide(inputs: ReconcileInput, state: ObservedState | None) -> Decisi
     return await without_blocking(partial(decide, inputs, state), inputs.spec, state)
 
 
+async def _decide_disabling(inputs: ReconcileInput, state: ObservedState | None) -> Update | None:
+    return await without_blocking(partial(decide_disabling, inputs, state), inputs.spec, state)
+
+
 async def _find_drift(inputs: ReconcileInput, state: ObservedState | None) -> tuple[FieldDiff, ...]:
     return await without_blocking(partial(find_drift, inputs, state), inputs.spec, state)
 
@@ -331,14 +409,29 @@ async def _probe_fails(ctx: ReconcileContext, client: ExternalClient, inputs: Re
     return probed is not None and bool(probed.broken)
 
 
-async def _record_used_promotion(
-    ctx: ReconcileContext, inputs: ReconcileInput, decision: Decision, state: ObservedState | None
-) -> ReconcileInput:
-    """Record a promotion as applied as soon as it must not be sent again, even if other fields still differ."""
-    if (name := promotion_field(inputs)) is None or not is_promotion_used(inputs, decision, state):
+def _is_refusal(error: ReconcileError | SnowflakeError) -> bool:
+    """Return True if the failed statement has not taken effect and never will."""
+    return isinstance(error, ReconcileError) or error.outcome_known
+
+
+def _after_create(inputs: ReconcileInput, all_fields: frozenset[str]) -> ReconcileInput:
+    unsent = diff.fields_not_in_create(inputs.kind, inputs.spec)
+    return replace(inputs, digests={}, changed=all_fields, edited=frozenset(), unsent=unsent)
+
+
+async def _track_replacement(writer: ManagedStatusWriter, inputs: ReconcileInput, origin: str) -> ReconcileInput:
+    """Track the fields of a CREATE OR REPLACE whose response was lost. See `replace_object`."""
+    if origin != "created" or inputs.ownership is None:
         return inputs
-    await ctx.writer.track_fields((), {name: ctx.writer.applied[name]})
-    return replace(inputs, changed=inputs.changed - {name})
+    await writer.track_fields(inputs.changed)
+    return replace(inputs, tracked=writer.tracked or {})
+
+
+async def _record_confirmed(handle: ClaimHandle, inputs: ReconcileInput, state: ObservedState | None) -> ReconcileInput:
+    """Record the use of a token or a one-time entry as soon as its change is done, even if other fields differ."""
+    if claim := await without_blocking(partial(after_confirmed_changes, inputs, state), inputs.spec, state):
+        await handle.replace(claim)
+    return replace(inputs, claim=handle.spec)
 
 
 async def _record_redefined(handle: ClaimHandle, inputs: ReconcileInput, state: ObservedState | None) -> ReconcileInput:
@@ -356,6 +449,10 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     health = client.kind.health
     unconfirmed = bool(health and health.queries) and not is_current(ctx.writer.resource, "Ready")
     ctx.observed_deep = (bool(inputs.changed) and not is_row_edit(inputs)) or ctx.depth == "deep" or unconfirmed
+    if await without_blocking(partial(outstanding_token, inputs), inputs.spec):
+        # Only a live, deep observation shows whether the confirmed change is needed or done.
+        ctx.observed_deep = True
+        return await client.observe_or_absence("deep", inputs.ownership)
     depth: Depth = "deep" if ctx.observed_deep else "shallow"
     state = await client.observe_or_absence(depth, inputs.ownership, not_before=ctx.not_before)
     if not isinstance(state, Observation):

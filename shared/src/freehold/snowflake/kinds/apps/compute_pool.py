@@ -22,6 +22,7 @@ from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
     AlterOptions,
+    CreateOptions,
     DropBlocker,
     DropOptions,
     Health,
@@ -169,6 +170,7 @@ COMPUTE_POOL = ObjectKind(
         compared={"state"},
     ),
     # A backup family must be removed before it becomes the instance family.
+    create=CreateOptions(or_replace=False),
     alter=AlterOptions(separator=" ", discriminator="instanceFamily"),
     drop=DropOptions(
         blockers=(

@@ -8,7 +8,6 @@ from typing import Annotated
 
 from pydantic import Field, StringConstraints
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.api.common import Name as ExactName
 from freehold.api.common import Status
 from freehold.api.model import Model
@@ -29,6 +28,7 @@ from freehold.api.resource import (
 )
 from freehold.api.text import Names, SqlText, Text
 from freehold.base.identity import Identity, Name, digest
+from freehold.claims.confirmation import short_hash
 from freehold.custom_kind import CustomKind, StatementPolicy
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -71,8 +71,8 @@ class SQLStatementSpec(SnowflakeSpec):
     """
 
     execute: Script
-    """Statements to run, in order and once each. After they have run, changes are rejected unless the
-    freehold.dev/force-new annotation confirms them. Freehold then runs `revert` followed by the new statements.
+    """Statements to run, in order and once each. After they have run, a change waits until the
+    freehold.dev/confirm annotation confirms it. Freehold then runs `revert` followed by the new statements.
     """
     revert: Script | None = None
     """Statements that undo `execute`. They run when the resource is deleted and before a changed `execute`. If unset,
@@ -134,28 +134,29 @@ def statement_timeout(spec: SQLStatementSpec) -> timedelta | None:
 
 
 def execute_hash(spec: SQLStatementSpec) -> str:
-    """Return the hash of spec.execute, which is also the value that freehold.dev/force-new must have."""
+    """Return the hash of spec.execute."""
     return digest(spec.execute)
 
 
-def execute_changed_message(spec: SQLStatementSpec) -> str:
-    """Return the message for a change to spec.execute after it has run."""
-    return (
-        "spec.execute was changed after it ran; restore the previous value. To run spec.revert, if set, and then "
-        f"the new statements, annotate the resource with {FORCE_NEW_ANNOTATION}={execute_hash(spec)}."
-    )
+EXECUTE_CHANGED = (
+    "spec.execute was changed after it ran; restore the previous value. To run spec.revert, if set, and then the new "
+    "statements"
+)
+"""The start of the request to confirm a change to spec.execute."""
 
 
-def _update_denial(old: Object, new: Object) -> str | None:
-    """Return the denial for an unconfirmed change to spec.execute after it has run, or None.
+def rerun_hashes(spec: SQLStatementSpec) -> frozenset[str]:
+    """Return the hashes by which a token confirms a change to spec.execute."""
+    return frozenset({short_hash(spec.execute)})
 
-    The status is accurate enough for admission, because the controller relies on the claim.
-    """
-    before, after = old.parsed(SQLStatementSpec), new.parsed(SQLStatementSpec)
-    has_run = old.status.get("executeHash") == execute_hash(before)
-    confirmed = new.annotations.get(FORCE_NEW_ANNOTATION) == execute_hash(after)
-    unchanged = execute_hash(before) == execute_hash(after)
-    return None if unchanged or not has_run or confirmed else execute_changed_message(after)
+
+def _confirmation(old: Object, new: Object) -> tuple[frozenset[str], str] | None:
+    # The status is accurate enough for a warning, because the controller relies on the claim.
+    after = new.parsed(SQLStatementSpec)
+    changed = old.parsed(SQLStatementSpec).execute != after.execute
+    if changed and old.status.get("executeHash") not in (None, execute_hash(after)):
+        return rerun_hashes(after), EXECUTE_CHANGED
+    return None
 
 
 def identity(account: str, namespace: str, name: str) -> Identity:
@@ -253,7 +254,7 @@ SQL_STATEMENT = CustomKind(
     domain=Domain.SCHEMA,
     validate=_validate,
     denials=_denials,
-    validate_update=_update_denial,
+    confirmation=_confirmation,
     warnings=_warnings,
     privileged=True,
 )

@@ -19,7 +19,15 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
 from freehold.snowflake.kinds.databases import database
 from freehold.snowflake.kinds.databases._replication import REPLICATION_QUERIES, find_local_row, is_primary
 from freehold.snowflake.kinds.replication.names import PrimaryCodec, parse_primary, replica_clause
-from freehold.snowflake.model.capabilities import Adoption, DropOptions, Health, ObjectType, ShowOptions, Unmanageable
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    CreateOptions,
+    DropOptions,
+    Health,
+    ObjectType,
+    ShowOptions,
+    Unmanageable,
+)
 from freehold.snowflake.model.fields import comment, custom, keyword, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
@@ -125,6 +133,7 @@ SECONDARY_DATABASE = ObjectKind(
     privileges=CONTAINER_PRIVILEGES,
     queries=REPLICATION_QUERIES,
     show=ShowOptions(history=True, parameters=True),
+    create=CreateOptions(or_replace=False),
     drop=DropOptions(blockers=database.DATABASE.drop.blockers, veto=_drop_veto),
     adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
     health=Health(check=_check_health, queries=REPLICATION_QUERIES),

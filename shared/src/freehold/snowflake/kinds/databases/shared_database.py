@@ -14,7 +14,15 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import CONTAINER_PRIVILEGES, CONTAINER_RULES, ContainerSpec
-from freehold.snowflake.model.capabilities import Adoption, AlterOptions, Health, ObjectType, Pending, ShowOptions
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    AlterOptions,
+    CreateOptions,
+    Health,
+    ObjectType,
+    Pending,
+    ShowOptions,
+)
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import comment, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
@@ -145,6 +153,7 @@ SHARED_DATABASE = ObjectKind(
         **{name: fields for name, fields in CONTAINER_PRIVILEGES.items() if fields != "metricLevel"},
     },
     show=ShowOptions(parameters=True),
+    create=CreateOptions(or_replace=False),
     alter=AlterOptions(only={"comment"}),
     adoption=Adoption(check=_adoption_blocker),
     health=Health(check=_check_health),

@@ -89,7 +89,7 @@ class UserAuthentication(Model):
     """Client ID of the application."""
     client_secret: SecretKeyReference | None = secret("OAUTH_CLIENT_SECRET")
     """Secret key that contains the client secret. ALTER API INTEGRATION cannot change it. After the Secret changes, the
-    resource reports ImmutableField until force-new recreates the integration.
+    resource reports ImmutableField until the recreation of the integration is confirmed.
     """
     access_token_validity: int | None = prop("OAUTH_ACCESS_TOKEN_VALIDITY", ge=1, le=2**31 - 1)
     """Lifetime of an access token, in seconds."""

@@ -25,8 +25,8 @@ class ConnectionSpec(ObjectSpec):
     comment: Text | None = comment()
     """Comment on the connection in this account."""
     promote: Text | None = promotion("all clients of the connection are redirected to this account")
-    """Arbitrary string, such as a date. Setting or changing it on an existing connection makes that the primary, once.
-    This needs confirmation. A later failover to another account is reported and never reverted.
+    """Arbitrary string, such as a date. It declares that the connection is the primary. Each failover to this account
+    needs a new confirmation, so a later failover to another account is reported and never reverted.
     """
 
 
@@ -55,7 +55,7 @@ def connection_kind(
         recreation_cost="clients cannot use it in the meantime",
         show=ShowOptions(paginated=False, row_filter=is_local),
         status=StatusOptions(outputs={"connectionURL": column("connection_url")}),
-        create=CreateOptions(initial_row=new_row),
+        create=CreateOptions(initial_row=new_row, or_replace=False),
         adoption=Adoption(check=check_adoption),
         failover=FAILOVER,
         validate=validate,

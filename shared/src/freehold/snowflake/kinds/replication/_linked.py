@@ -116,10 +116,10 @@ def _role_conflict(spec: Any, observation: Observation) -> str | None:
             f"was promoted to the primary outside this resource, {untouched}. To accept that, set spec.promote. "
             f"To revert it, promote the former primary. {release}"
         )
-    return (
-        f"is declared as the primary but is a secondary of {observation.row.get('primary')}, {untouched}. "
-        f"To fail over to this account, set spec.promote to a new value. {release}"
-    )
+    conflict = f"is declared as the primary but is a secondary of {observation.row.get('primary')}, {untouched}."
+    if spec.promote is None:
+        return f"{conflict} To fail over to this account, set spec.promote. {release}"
+    return f"{conflict} {release}"
 
 
 FAILOVER = Failover(promotion="promote", conflict=_role_conflict, deletion_spec=_DeclaredRole)

@@ -343,8 +343,8 @@ class FailoverGroupSpec(RenamableSpec, ObjectSpec):
         "are missing here. If the group replicates users, roles or network policies, later refreshes replace those of "
         "the other accounts, which can lock Freehold out of them"
     )
-    """Arbitrary string, such as a date. Setting or changing it on an existing group makes that the primary, once. This
-    needs confirmation. A later failover to another account is reported and never reverted.
+    """Arbitrary string, such as a date. It declares that the group is the primary. Each failover to this account
+    needs a new confirmation, so a later failover to another account is reported and never reverted.
     """
 
 
@@ -389,7 +389,9 @@ FAILOVER_GROUP = ObjectKind(
     queries=(_members_query("DATABASES"), _members_query("SHARES")),
     show=ShowOptions(like=False, paginated=False, row_filter=is_local),
     status=StatusOptions(volatile={"next_scheduled_refresh"}),
-    create=CreateOptions(initial_row={"is_primary": "true", "secondary_state": "STARTED", "comment": ""}),
+    create=CreateOptions(
+        initial_row={"is_primary": "true", "secondary_state": "STARTED", "comment": ""}, or_replace=False
+    ),
     alter=AlterOptions(
         separator=" ",
         set_together={"objectTypes": ("allowedIntegrationTypes",), "allowedIntegrationTypes": ("objectTypes",)},

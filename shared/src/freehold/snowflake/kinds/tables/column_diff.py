@@ -213,17 +213,26 @@ def diff_columns(
         yield from _diff_order(spec, live)
 
 
+def requested_drops(spec: HasTableColumns) -> list[str]:
+    """Return the names of the diffs that the entries of droppedColumns can cause."""
+    return [tracked_item_name("droppedColumns", name) for name in _columns_to_drop(spec)]
+
+
+def _columns_to_drop(spec: HasTableColumns) -> list[str]:
+    if not spec.dropped_columns:
+        return []  # an Iceberg table of an external catalog has no columns either
+    kept = {name for each in spec.columns for name in (each.name, each.previous_name)}
+    return [name for name in spec.dropped_columns if name not in kept]
+
+
 def diff_dropped_columns(
     spec: HasTableColumns, observed_columns: Sequence[ObservedColumn], tracked: Collection[str]
 ) -> Iterator[ItemDiff]:
     """Yield a drop for each column in droppedColumns that still exists."""
-    if not spec.dropped_columns:
-        return  # an Iceberg table of an external catalog has no columns either
-    kept = {name for each in spec.columns for name in (each.name, each.previous_name)}
     existing = {each.name: each for each in observed_columns}
     # A policy's argument can be dropped only after the column that has the policy.
-    for name in sorted(spec.dropped_columns, key=lambda each: each in existing and existing[each].policy_argument):
-        if name in existing and name not in kept:
+    for name in sorted(_columns_to_drop(spec), key=lambda each: each in existing and existing[each].policy_argument):
+        if name in existing:
             yield ItemDiff(
                 f"[{name}]",
                 None,
@@ -231,7 +240,8 @@ def diff_dropped_columns(
                 Change.CONFIRMED_DESTRUCTIVE,
                 _drop_actions(existing[name], tracked),
                 message="is listed but still exists",
-                remedy="the column was added after droppedColumns was applied; drop it manually or move it to columns",
+                remedy="an entry acts only once, and never after an adoption or a restore; drop it manually "
+                "or move it to columns",
                 causes=(tracked_item_name("columns", name),),
             )
 

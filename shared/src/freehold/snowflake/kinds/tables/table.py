@@ -158,7 +158,9 @@ class TableSpec(RenamableSpec, InSchemaSpec):
         min_length=1,
         max_length=2000,
     )
-    """Columns that can be dropped, with all their data, once they are no longer listed in columns."""
+    """Columns that can be dropped, with all their data, once they are no longer listed in columns. Each entry acts only
+    once, and never if the spec had it when the table was adopted or restored.
+    """
 
 
 def _validate(spec: TableSpec) -> tuple[str, ...]:
@@ -261,7 +263,7 @@ TABLE = ObjectKind(
         volatile={"rows", "bytes", "automatic_clustering", "search_optimization_progress", "search_optimization_bytes"}
     ),
     create=CreateOptions(post_create=_constraints.add_foreign_keys),
-    alter=AlterOptions(rewrite=_uncluster_before_rename),
+    alter=AlterOptions(rewrite=_uncluster_before_rename, one_time_entries=column_diff.requested_drops),
     drop=DropOptions(
         blockers=(
             DropBlocker(

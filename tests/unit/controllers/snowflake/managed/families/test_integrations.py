@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_devstack.snowflake.engine.seed import SeedAccount
@@ -156,7 +155,7 @@ async def test_changed_oauth_client_secret_is_reported_because_it_cannot_be_alte
     assert await rig.reconcile(key) == []
     assert rig.sync_error(key).startswith("ImmutableField")
     assert "apiUserAuthentication.clientSecret has a new value in Secret s, key k" in rig.sync_error(key)
-    rig.stored(key)["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: rig.sync_error(key).rpartition("=")[2][:-1]}
+    rig.confirm(key)
     assert "'second-key'" in (await rig.reconcile(key))[-1]
     assert "-key" not in repr((rig.stored(key), rig.events))
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from freehold.api.annotations import CONFIRM_CHANGE
 from freehold.kube.objects import Key
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.estate import Estate
@@ -89,7 +88,7 @@ async def test_new_instance_family_needs_confirmation() -> None:
     rig.edit(pool, instanceFamily="CPU_X64_S")
     assert await rig.reconcile(pool) == []
     assert "stops its services" in rig.sync_error(pool)
-    rig.stored(pool)["metadata"]["annotations"] = {CONFIRM_CHANGE: rig.sync_error(pool).rpartition("=")[2].rstrip(".")}
+    rig.confirm(pool)
     assert [each.split()[4] for each in await rig.reconcile(pool)] == ["SUSPEND", "SET", "RESUME"]
 
 

@@ -7,10 +7,8 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import CONFIRM_CHANGE, FORCE_NEW_ANNOTATION
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner import hashes
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 LOCATION = {"databaseName": "D", "schemaName": "S", "name": "X"}
@@ -49,11 +47,6 @@ async def create(rig: ReconcilerRig, kind: str, **fields: Any) -> Key:
 def create_unmanaged(rig: ReconcilerRig, kind: str) -> None:
     spec = KINDS[kind].spec.model_validate(LOCATION | SPECS[kind])
     rig.sql(KINDS[kind].build_create(KINDS[kind].target(("D", "S", "X")), spec).text, "R")
-
-
-def annotate(rig: ReconcilerRig, key: Key, annotation: str) -> None:
-    kind, stored = KINDS[key.kind], rig.stored(key)
-    stored["metadata"]["annotations"] = {annotation: hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))}
 
 
 @pytest.mark.parametrize(("kind", "other"), list(permutations(SPECS, 2)))
@@ -104,7 +97,7 @@ async def test_reinitialization_needs_confirmation(rig: ReconcilerRig, change: d
     rig.stored(key)["spec"] |= change
     assert await rig.reconcile(key) == []
     assert rig.sync_error(key).startswith("ConfirmationRequired")
-    annotate(rig, key, CONFIRM_CHANGE)
+    rig.confirm(key)
     assert [each.split('"')[0] for each in await rig.reconcile(key, key)] == ["CREATE OR ALTER DYNAMIC TABLE "]
     assert not rig.sync_error(key)
 
@@ -129,8 +122,8 @@ async def test_invalid_object_is_recreated_only_on_request(
     rig.sql(damage, "R")
     assert await rig.reconcile(key) == []
     assert cost in rig.sync_error(key)
-    annotate(rig, key, FORCE_NEW_ANNOTATION)
-    assert [each.split()[0] for each in await rig.reconcile(key, key)] == ["DROP", "CREATE"]
+    rig.confirm(key)
+    assert [each.split()[:3] for each in await rig.reconcile(key, key)] == [["CREATE", "OR", "REPLACE"]]
 
 
 async def test_changed_expression_of_an_external_column_is_applied_once(rig: ReconcilerRig) -> None:
@@ -174,7 +167,7 @@ async def test_free_change_that_reverts_costly_drift_needs_confirmation(rig: Rec
     rig.stored(key)["metadata"]["generation"] += 1
     assert await rig.reconcile(key) == []
     assert "if query is changed, the table is refreshed in full" in rig.sync_error(key)
-    annotate(rig, key, CONFIRM_CHANGE)
+    rig.confirm(key)
     assert (len(await rig.reconcile(key)), rig.sync_error(key)) == (1, "")
 
 

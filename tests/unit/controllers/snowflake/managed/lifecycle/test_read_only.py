@@ -44,7 +44,7 @@ def drop_object(env: ReconcilerEnv) -> None:
 
 
 def request_recreation(env: ReconcilerEnv) -> None:
-    env.annotate(force_new=env.edit(transient=True))
+    env.annotate(confirm=env.edit(transient=True))
 
 
 @pytest.mark.parametrize(
@@ -52,7 +52,7 @@ def request_recreation(env: ReconcilerEnv) -> None:
     [
         (change_comment, "Database", ["ALTER DATABASE \"W\" SET COMMENT = 'new'"]),
         (drop_object, "Warehouse", ["CREATE WAREHOUSE \"W\" COMMENT = 'ours'"]),
-        (request_recreation, "Database", ['DROP DATABASE "W"', "CREATE TRANSIENT DATABASE \"W\" COMMENT = 'ours'"]),
+        (request_recreation, "Database", ["CREATE OR REPLACE TRANSIENT DATABASE \"W\" COMMENT = 'ours'"]),
     ],
 )
 async def test_statements_are_planned_but_not_sent(

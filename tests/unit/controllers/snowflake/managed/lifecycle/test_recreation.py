@@ -1,8 +1,7 @@
-"""Tests for recreation with `freehold.dev/force-new`, including drop safeguards and crashes."""
+"""Tests for a confirmed recreation by DROP and CREATE, including drop safeguards and crashes."""
 
 from __future__ import annotations
 
-import re
 from contextlib import suppress
 from typing import Any
 
@@ -10,18 +9,23 @@ import pytest
 
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.model.kind import ObjectKind
 from freehold_controllers.runtime.worker import RetryableError
-from tests.harness.claim_records import record_of
+from tests.harness.claim_records import offered_token, record_of
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed, ReconcilerEnv, crash_at_each_request
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
 
-async def request_recreation(env: ReconcilerEnv) -> str:
-    """Create a permanent database, make it transient with force-new, and return the hash."""
+async def request_recreation(env: ReconcilerEnv) -> None:
+    """Create a permanent database, make it transient with a confirmation."""
     await env.settle()
-    spec_hash = env.edit(transient=True)
-    env.annotate(force_new=spec_hash)
-    return spec_hash
+    env.annotate(confirm=env.edit(transient=True))
+
+
+@pytest.fixture(autouse=True)
+def _without_or_replace(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Recreate a database like a table. `confirmation/test_replacement.py` tests CREATE OR REPLACE."""
+    monkeypatch.setattr(ObjectKind, "can_replace", False)
 
 
 @pytest.fixture
@@ -33,14 +37,14 @@ def env() -> ReconcilerEnv:
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
 async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
-        spec_hash = await request_recreation(env)
+        await request_recreation(env)
         await env.settle()
         assert env.reason == "Available"
         assert env.snowflake.rows["W"]["options"] == "TRANSIENT"
         assert env.results("DROP").count("ok") == 1
         assert env.results("CREATE").count("ok") == 2
         (claim,) = env.claims
-        assert record_of(claim)["proof"]["forceNew"] == spec_hash
+        assert "confirmedAt" in record_of(claim)
         assert "intent" not in record_of(claim)
 
     assert await crash_at_each_request(scenario, done=done, kind="Database") > 20
@@ -48,7 +52,7 @@ async def test_crash_during_recreation_ends_with_one_new_object(done: bool) -> N
 
 @pytest.mark.slow
 @pytest.mark.parametrize("done", [False, True], ids=["before", "after"])
-async def test_force_new_withdrawn_midway_still_leaves_an_object(done: bool) -> None:
+async def test_confirmation_withdrawn_midway_still_leaves_an_object(done: bool) -> None:
     async def scenario(env: ReconcilerEnv) -> None:
         await request_recreation(env)
         with suppress(ProcessCrashed):
@@ -64,13 +68,13 @@ async def test_force_new_withdrawn_midway_still_leaves_an_object(done: bool) -> 
     assert await crash_at_each_request(scenario, done=done, kind="Database") > 20
 
 
-async def test_immutable_change_without_force_new_reports_hash(env: ReconcilerEnv) -> None:
+async def test_immutable_change_without_confirmation_offers_a_token(env: ReconcilerEnv) -> None:
     await env.settle()
-    spec_hash = env.edit(transient=True)
+    env.edit(transient=True)
     await env.settle()
     assert env.reason == "ImmutableField"
     assert not env.results("DROP")
-    assert f"freehold.dev/force-new={spec_hash}" in env.message
+    assert offered_token(env.message)
 
 
 async def test_create_waits_for_drop_with_lost_response(env: ReconcilerEnv) -> None:
@@ -196,7 +200,7 @@ async def test_terminating_crd_blocks_recreation(env: ReconcilerEnv) -> None:
     assert not env.results("DROP")
 
 
-async def test_used_force_new_does_not_recreate_on_drift(env: ReconcilerEnv) -> None:
+async def test_used_confirmation_does_not_recreate_on_drift(env: ReconcilerEnv) -> None:
     await request_recreation(env)
     await env.settle()
     env.snowflake.rows["W"]["options"] = ""
@@ -206,7 +210,7 @@ async def test_used_force_new_does_not_recreate_on_drift(env: ReconcilerEnv) -> 
     assert "transient is false, should be true" in env.conditions["DriftDetected"]["message"]
 
 
-async def test_used_force_new_does_not_recreate_adopted_replacement(env: ReconcilerEnv) -> None:
+async def test_used_confirmation_does_not_recreate_adopted_replacement(env: ReconcilerEnv) -> None:
     await request_recreation(env)
     await env.settle()
     env.snowflake.add_object("W", "theirs")
@@ -216,19 +220,18 @@ async def test_used_force_new_does_not_recreate_adopted_replacement(env: Reconci
     assert record_of(env.claims[0])["proof"]["origin"] == "adopted"
     assert env.results("DROP") == ["ok"]
     assert env.reason == "ImmutableField"
-    assert "was already applied" in env.message
+    assert "was used already" in env.message
 
 
-async def test_force_new_recreates_object(tenant: MemoryTenant) -> None:
+async def test_confirmation_recreates_object(tenant: MemoryTenant) -> None:
     database = await tenant.create("Database", "db", {"name": "D", "comment": "ours"})
     before = tenant.sequence
     message = await tenant.expect_reason(tenant.edit(database, transient=True), "ImmutableField")
     assert not tenant.sent("DROP ", since=before)
-    (force_new_hash,) = re.findall(r"freehold.dev/force-new=(\w+)", message)
-    tenant.annotate(database, force_new=force_new_hash)
+    tenant.annotate(database, confirm=offered_token(message))
     await tenant.expect_ready(database)
     sent = tenant.sent('(DROP|CREATE) .*"D"', since=before)
     assert sent == ['DROP DATABASE "D"', "CREATE TRANSIENT DATABASE \"D\" COMMENT = 'ours'"]
     (claim,) = (each.spec for each in tenant.claims if each.spec["identity"]["fqn"] == '"D"')
-    assert record_of(claim)["proof"]["forceNew"] == force_new_hash
+    assert "confirmedAt" in record_of(claim)
     assert "intent" not in record_of(claim)

@@ -193,7 +193,7 @@ async def test_cycle_of_foreign_keys_is_created_and_deleted(rig: ReconcilerRig, 
 
 
 @pytest.mark.parametrize("column", ["A", "N"], ids=["another column", "renamed column"])
-async def test_columns_of_a_table_constraint_change_without_force_new(rig: ReconcilerRig, column: str) -> None:
+async def test_columns_of_a_table_constraint_change_without_confirmation(rig: ReconcilerRig, column: str) -> None:
     await converge(rig)
     spec = {"name": "K", "type": "UNIQUE", "tableName": "D.PUBLIC.T", "columns": ["B"]}
     constraint = rig.apply("TableConstraint", "k", spec)

@@ -6,12 +6,11 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
-from freehold.kube.objects import Key
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.planner import hashes, validation
+from freehold.snowflake.planner import validation
+from tests.harness.claim_records import new_token
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 Tree = dict[str, Any]
@@ -43,15 +42,9 @@ def rig() -> ReconcilerRig:
     return rig
 
 
-def set_force_new(rig: ReconcilerRig, key: Key) -> None:
-    kind, stored = KINDS[key.kind], rig.stored(key)
-    spec_hash = hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
-    stored["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: spec_hash}
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(("kind", "before", "after", "clause"), CHANGES, ids=str)
-async def test_change_is_rejected_until_force_new_is_set(
+async def test_change_is_rejected_until_it_is_confirmed(
     rig: ReconcilerRig, kind: str, before: Tree, after: Tree, clause: str
 ) -> None:
     old, new = (KINDS[kind].spec.model_validate(BASES[kind] | each) for each in (before, after))
@@ -61,9 +54,10 @@ async def test_change_is_rejected_until_force_new_is_set(
     rig.stored(key)["spec"] = BASES[kind] | after
     assert not await rig.reconcile(key, key)
     assert rig.sync_error(key).startswith("ImmutableField")
-    set_force_new(rig, key)
-    dropped, created = await rig.reconcile(key)
-    assert ("DROP" in dropped, clause in created, rig.sync_error(key)) == (True, True, "")
+    rig.confirm(key)
+    sent = await rig.reconcile(key)
+    assert len(sent) == (1 if KINDS[kind].can_replace else 2)
+    assert ("DROP" in sent[0] or "OR REPLACE" in sent[0], clause in sent[-1], rig.sync_error(key)) == (True, True, "")
     assert (await rig.reconcile(key), rig.sync_error(key)) == ([], "")
 
 
@@ -71,7 +65,7 @@ async def test_nothing_is_dropped_when_applied_hash_is_lost(rig: ReconcilerRig) 
     key = rig.apply("Sequence", "x", {**LOCATION, "start": 7})
     await rig.reconcile(key)
     del rig.stored(key)["status"]
-    set_force_new(rig, key)
+    rig.confirm(key, new_token(rig.kube, rig.stored(key), recreate=True))
     assert (await rig.reconcile(key, key), rig.sync_error(key)) == ([], "")
 
 

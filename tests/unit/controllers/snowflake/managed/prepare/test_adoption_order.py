@@ -7,7 +7,6 @@ from itertools import count
 
 import pytest
 
-from freehold.api.annotations import CONFIRM_CHANGE
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -76,8 +75,7 @@ async def test_adoption_applies_a_change_that_is_confirmed_later(rig: Reconciler
     spec = {"name": "P", "minNodes": 1, "maxNodes": 1, "instanceFamily": "CPU_X64_S", **ADOPT}
     key = rig.apply("ComputePool", "p", spec)
     assert await rig.reconcile(key) == []
-    confirmation = rig.sync_error(key).partition(f"{CONFIRM_CHANGE}=")[2].rstrip(".")
-    rig.stored(key)["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmation}
+    rig.confirm(key)
     sent = await rig.reconcile(key)
     assert 'ALTER COMPUTE POOL "P" SET INSTANCE_FAMILY = CPU_X64_S' in sent, rig.sync_error(key)
 

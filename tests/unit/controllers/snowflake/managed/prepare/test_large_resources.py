@@ -12,7 +12,7 @@ from typing import Any
 import orjson
 import pytest
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
+from freehold.api.annotations import CONFIRM
 from freehold.base.text_cache import clear_text_caches
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from tests.harness.fakes.reconciler import ACCOUNT
@@ -147,7 +147,7 @@ async def test_long_plan_ends_with_the_number_of_omitted_statements(
 
 
 async def test_long_annotation_is_not_copied_into_the_claim(rig: ReconcilerRig) -> None:
-    key = rig.apply("Database", "d", {"name": "X"}, annotations={FORCE_NEW_ANNOTATION: "x" * 250_000})
+    key = rig.apply("Database", "d", {"name": "X"}, annotations={CONFIRM: "x" * 250_000})
     assert await rig.reconcile(key)
     (claim,) = rig.claims
     assert len(orjson.dumps(claim.spec)) < 2048

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import CONFIRM_CHANGE
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.estate import Estate, crashed_estates
 from tests.harness.sample_manifests import load_sample
@@ -88,8 +87,7 @@ async def test_pool_is_changed_once_and_resumed() -> None:
         key = estate.apply("ComputePool", "p", POOL)
         await estate.settle()
         await estate.reconcile(estate.edit(key, instanceFamily="CPU_X64_S"))
-        confirmed = estate.sync_error(key).rpartition("=")[2].rstrip(".")
-        estate.stored(key)["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmed}
+        estate.confirm(key)
         return estate
 
     async for estate, sent in crashed_estates(prepare):

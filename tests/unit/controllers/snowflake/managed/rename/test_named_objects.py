@@ -6,9 +6,6 @@ from collections.abc import Callable
 
 import pytest
 
-from freehold.api.annotations import FORCE_NEW_ANNOTATION
-from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner import hashes
 from tests.harness.fakes.estate import Estate
 
 HERE = {"databaseName": "D", "schemaName": "PUBLIC"}
@@ -49,14 +46,12 @@ async def test_renamed_object_needs_no_statement(case: str) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
-async def test_other_object_requires_force_new(case: str) -> None:
+async def test_other_object_requires_a_confirmation(case: str) -> None:
     estate = await with_source(case)
     key = estate.edit("x", **CASES[case][2]("B"))
     assert (await estate.settle(), estate.sync_error(key).partition(":")[0]) == ([], "ImmutableField")
-    kind, stored = KINDS[key.kind], estate.stored(key)
-    spec_hash = hashes.spec_hash(kind, kind.spec.model_validate(stored["spec"]))
-    stored["metadata"]["annotations"] = {FORCE_NEW_ANNOTATION: spec_hash}
-    assert ("DROP" in (await estate.settle())[0], estate.errors) == (True, {})
+    estate.confirm(key)
+    assert ("OR REPLACE" in (await estate.settle())[0], estate.errors) == (True, {})
 
 
 @pytest.mark.slow

@@ -156,12 +156,12 @@ async def test_force_destroy_alone_drops_nothing_and_the_event_says_how_to_drop(
 
 
 @pytest.mark.parametrize(("spec", "drops"), [({}, ["ok"]), ({"deletionPolicy": "Orphan"}, [])])
-async def test_force_new_overrides_the_default_but_not_an_explicit_orphan(
+async def test_confirmation_overrides_the_default_but_not_an_explicit_orphan(
     spec: dict[str, str], drops: list[str]
 ) -> None:
     env = new_env("Database", **spec)
     env.update_provider(deletion={})
     await env.settle()
-    env.annotate(force_new=env.edit(transient=True))
+    env.annotate(confirm=env.edit(transient=True))
     await env.settle()
-    assert env.results("DROP") == drops
+    assert env.results("CREATE OR REPLACE") == drops

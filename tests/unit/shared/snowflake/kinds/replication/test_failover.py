@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
-from freehold.api.annotations import CONFIRM_CHANGE, RECONCILE_NOW
+from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.hashes import spec_hash
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.snowflake.engine.seed import SeedAccount
+from tests.harness.claim_records import new_token, offered_token
 from tests.harness.fakes.estate import Estate, crashed_estates
 from tests.harness.fakes.reconciler import ACCOUNT
 
@@ -47,18 +47,16 @@ class Accounts(Estate):
 
     async def start(self, **spec: Any) -> list[str]:
         self.apply(self.kind.name, "x", {"name": "X", **spec})
-        self.confirm()
+        self.confirm_all()
         return await self.settle()
 
-    def confirm(self) -> None:
-        stored = self.stored(self.resource)
-        confirmed = spec_hash(self.kind, self.kind.spec.model_validate(stored["spec"]))
-        stored["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmed}
+    def confirm_all(self) -> None:
+        self.confirm(self.resource, new_token(self.kube, self.stored(self.resource), recreate=False))
 
     async def change(self, **changes: Any) -> list[str]:
         """Make a confirmed change, and return the statements."""
         self.edit("x", **changes)
-        self.confirm()
+        self.confirm_all()
         return await self.settle()
 
     @property
@@ -108,7 +106,7 @@ async def test_promotion_needs_confirmation_and_is_not_repeated_after_a_failback
 @pytest.mark.parametrize("kind", SECONDARIES)
 async def test_new_secondary_is_not_promoted_by_a_confirmation_in_its_manifest(kind: str) -> None:
     accounts = await secondary(kind, promote="1")
-    assert "set spec.promote to a new value" in accounts.error
+    assert "if promote is changed" in accounts.error
     assert await accounts.change(promote="2") == [accounts.promotion]
 
 
@@ -117,7 +115,7 @@ async def test_adopted_secondary_is_not_promoted_by_a_confirmation_in_its_manife
     accounts.remote(*REMOTE_PRIMARY[GROUP])
     accounts.sql("CREATE FAILOVER GROUP X AS REPLICA OF FREEHOLD.DR.X", "R")
     assert await accounts.start(**PRIMARY_GROUP, promote="1", managementPolicies={"adoptionPolicy": "adopt"}) == []
-    assert accounts.error.startswith("Unusable")
+    assert "older than the creation, adoption or restore" in accounts.error
 
 
 @pytest.mark.slow
@@ -126,7 +124,7 @@ async def test_promotion_is_never_repeated_after_a_crash(failback: bool) -> None
     async def prepare() -> Accounts:
         accounts = await secondary("FailoverGroup")
         accounts.edit("x", promote="1")
-        accounts.confirm()
+        accounts.confirm_all()
         return accounts
 
     async for accounts, sent in crashed_estates(prepare):
@@ -135,10 +133,27 @@ async def test_promotion_is_never_repeated_after_a_crash(failback: bool) -> None
             accounts.remote("ALTER FAILOVER GROUP X PRIMARY")
         sent.extend(await accounts.settle())
         if failed_back or not sent:
-            assert "set spec.promote to a new value" in accounts.error
+            assert "if promote is changed" in accounts.error
             assert await accounts.change(promote="2") == [accounts.promotion]
         assert sent in ([], [accounts.promotion])
         assert not accounts.error
+
+
+@pytest.mark.parametrize("kind", SECONDARIES)
+async def test_revert_to_an_earlier_promotion_causes_no_failover(kind: str) -> None:
+    accounts, commits = await secondary(kind), []
+    for drill in ("drill-1", "drill-2"):
+        await accounts.reconcile(accounts.edit("x", promote=drill))
+        commits.append((drill, offered_token(accounts.error)))
+        accounts.confirm(accounts.resource)
+        assert await accounts.settle() == [accounts.promotion]
+        accounts.remote(f"ALTER {accounts.type} X PRIMARY")
+    for drill, token in commits:
+        accounts.confirm(accounts.edit("x", promote=drill), token)
+        assert await accounts.settle() == []
+        assert "was used already" in accounts.error
+    accounts.confirm(accounts.resource)
+    assert await accounts.settle() == [accounts.promotion]
 
 
 async def test_rejected_promotion_is_retried() -> None:
@@ -279,6 +294,5 @@ async def test_confirmation_does_not_cover_a_reference_that_resolves_to_another_
     for database in ("E", "F"):
         assert await point_reference_to(database) == []
         assert accounts.error.startswith("ConfirmationRequired")
-        confirmed = accounts.error.rpartition("=")[2].rstrip(".")
-        accounts.stored(accounts.resource)["metadata"]["annotations"] = {CONFIRM_CHANGE: confirmed}
+        accounts.confirm(accounts.resource)
         assert f'ALTER FAILOVER GROUP "X" ADD "{database}" TO ALLOWED_DATABASES' in await accounts.settle()

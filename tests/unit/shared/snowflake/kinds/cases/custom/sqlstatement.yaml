@@ -56,10 +56,10 @@
   last: {execute: INSERT INTO DB.SC.T SELECT 1}
   stops: ImmutableField
   sends: []
-- case: force-new runs revert and then the new execute
+- case: a confirmation runs revert and then the new execute
   spec: {execute: INSERT INTO DB.SC.T SELECT 2, revert: CALL UNDO()}
   last: {execute: INSERT INTO DB.SC.T SELECT 1}
-  forceNew: true
+  confirmed: true
   sends:
     - CALL UNDO()
     - INSERT INTO DB.SC.T SELECT 2

@@ -1,0 +1,74 @@
+"""Warnings about changes that need a confirmation. They never deny, so that a revert is always admitted.
+
+Admission can only compare two specs. The reconciler compares the spec with the object, and its condition is final.
+"""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from typing import Any
+
+from freehold.admission.checks import is_applied, is_comparable
+from freehold.admission.claim import Claims, claimed_identities
+from freehold.admission.identity import object_exists, owned_claim
+from freehold.admission.result import Finding, warning
+from freehold.admission.subject import CustomSubject, SnowflakeSubject, Subject
+from freehold.api.annotations import CONFIRM
+from freehold.catalog.named_objects import with_container_names
+from freehold.claims.confirmation import Tokens
+from freehold.claims.model import ClaimSpec
+from freehold.snowflake.planner import diff, hashes, validation
+
+
+async def change_confirmed(new: SnowflakeSubject, old: SnowflakeSubject, claims: Claims) -> AsyncIterator[Finding]:
+    """Warn about a recreation, and about a change with a cost that is not confirmed."""
+    if not is_applied(old) or not is_comparable(new, old):
+        return
+    kind = new.kind
+    if recreating := await _recreate_errors(new, old):
+        changes, needed = "; ".join(recreating.values()), hashes.recreation_hashes(kind, new.spec, recreating)
+        message = (
+            f"{changes}. The change is not applied yet, unless the object already has these values, as after a revert "
+            f"or a rename. {validation.format_recreation_request(kind)}"
+        )
+    elif costs := diff.change_costs(kind, old.spec, new.spec, new.item_diffs):
+        changes, needed = "", hashes.change_hashes(kind, new.spec, (name for name, _ in costs))
+        message = f"the change is not applied yet: {validation.format_cost_request(costs)}"
+    else:
+        return
+    claim = await owned_claim(new, old, claims.store)
+    if claim is None and not await object_exists(new, old, claims.store):
+        return
+    if request := _request(new, claim.spec if claim else None, claims, needed, message):
+        yield request
+    elif changes:
+        yield warning(f"{changes}: the object will be dropped and recreated, as confirmed by {CONFIRM}")
+
+
+async def _recreate_errors(new: SnowflakeSubject, old: SnowflakeSubject) -> dict[str, str]:
+    """Return `validation.recreate_errors`, unless the specs only spell the database and the schema differently."""
+    errors = validation.recreate_errors(new.kind, old.spec, new.spec, new.item_diffs)
+    # The identity is immutable, so either version shows the database and the schema that a reference resolves to.
+    if errors and (known := await claimed_identities(new) or await claimed_identities(old)):
+        before, after = (with_container_names(each.spec, min(known)) for each in (old, new))
+        return validation.recreate_errors(new.kind, before, after)
+    return errors
+
+
+async def custom_change_confirmed(new: CustomSubject, old: CustomSubject, claims: Claims) -> AsyncIterator[Finding]:
+    """Warn about an update for which the kind requires a confirmation that is missing."""
+    needed = new.kind.confirmation(old.resource, new.resource)
+    if needed and (request := _request(new, None, claims, *needed)):
+        yield request
+
+
+def _request(
+    subject: Subject[Any, Any], claim: ClaimSpec | None, claims: Claims, needed: frozenset[str], message: str
+) -> Finding | None:
+    """Return the warning with the command that confirms a change, or None if the annotation confirms it."""
+    tokens = Tokens.of(subject.resource, claims.store.now())
+    if tokens.confirms(claim, needed):
+        return None
+    resource = f"{subject.kind.resource.path.crd_name}/{subject.resource.name}"
+    command = f"kubectl annotate --overwrite -n {subject.namespace} {resource} {CONFIRM}={tokens.issue(claim, needed)}"
+    return warning(f"{message}, run: {command}")

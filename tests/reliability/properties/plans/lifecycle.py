@@ -20,6 +20,7 @@ from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 from tests.reliability.properties.lifecycles import Lifecycle
 
+_DISABLING_CLAUSES = (" SUSPEND", " SET ENABLED = FALSE", " SET DISABLED = TRUE", " SET PIPE_EXECUTION_PAUSED = TRUE")
 _LABEL = "planned"
 _SECRET_VALUES = list(prerequisites.SECRETS["texts"].values())
 
@@ -70,6 +71,8 @@ class PlannedLifecycle(Lifecycle):
         if any(each.action is PlanAction.DENY for each in entries):
             # A denied binding does not block the other bindings of its resource, which must be applied as planned.
             is_as_planned = not written or (self._kind.has_bindings and _is_same(sorted(planned), sorted(written)))
+            # A denied change does not delay the statement that disables or suspends the object.
+            is_as_planned = is_as_planned or all(each.endswith(_DISABLING_CLAUSES) for each in written)
             assert (problem and is_as_planned) or not is_admitted, "the plan denies a change that is applied"
         elif problem and not (written and problem.startswith(Reason.DRIFT_DETECTED)):
             # Only Snowflake can tell that it rejects a statement.

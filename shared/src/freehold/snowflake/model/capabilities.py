@@ -513,7 +513,7 @@ class AlterOptions(Part, Generic[S_contra]):
     before_create_or_alter: StepRewriter | None = None
     overlap: Overlap[S_contra] | None = None
     periods: Mapping[str, Callable[[S_contra], timedelta | None]] = field(default_factory=dict)
-    one_time_entries: Callable[[S_contra], Sequence[str]] = lambda _spec: ()
+    one_time_entries: Callable[[Any], Sequence[str]] = lambda _spec: ()
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("only", self.only or ())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from enum import StrEnum
 
 from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
-from freehold.base.identity import Binding, Identity
+from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import with_article
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.catalog.reservations import is_separate
@@ -34,6 +34,11 @@ def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester
         case TransferPending(after=Succession.REMOVAL):
             moves = "It moves to this resource, without a REVOKE, once it is removed there."
             return f"{subject} is owned by {owner}. {moves}"
+        case TransferPending() if _is_object_of_other_kind(claim, requester):
+            return (
+                f"{subject} is owned by {owner}. This resource waits until that one is deleted and its object is "
+                "dropped, which needs deletionPolicy: Delete there. It then creates a new object."
+            )
         case TransferPending() if claim.spec.reservation or claim.spec.holder.kind != requester.kind:
             return f"{subject} is owned by {owner}. This resource waits until that one is deleted."
         case TransferPending():
@@ -70,6 +75,12 @@ def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> st
     if named and holder.namespace == requester.namespace and is_separate(holder) != is_separate(requester):
         annotation = f"{REPLACES_ANNOTATION}={holder.name}"
         return f"{message} To move it to this resource without detaching it, annotate this one with {annotation}."
+    if named and holder.namespace == requester.namespace and _is_object_of_other_kind(claim, requester):
+        return (
+            f"{message} To drop the object and create it as {with_article(requester.kind)}, annotate this resource "
+            f"with {REPLACES_ANNOTATION}={holder.name}, and delete that one after applying it with deletionPolicy: "
+            "Delete."
+        )
     # Only a resource of the same kind can be a transfer target, so this remedy reveals the owner's kind.
     if detail is OwnerDetail.NONE or claim.spec.holder.kind != requester.kind:
         return message
@@ -81,10 +92,17 @@ def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> st
     return f"{message} To transfer the object, {action} with {annotation} before deleting it."
 
 
+def _is_object_of_other_kind(claim: Claim, requester: Holder) -> bool:
+    return isinstance(claim.spec.identity.identity.name, Name) and not claim.spec.holder.has_kind_of(requester)
+
+
 def _released_remedy(claim: Claim, requester: Holder, denial: BindDenial) -> str:
-    release = f"`freehold claims release {claim.name}`"
+    release, kind = f"`freehold claims release {claim.name}`", claim.spec.holder.kind
     return {
-        BindDenial.KIND: f"Use kind {claim.spec.holder.kind}, or ask your Freehold administrator to run {release}.",
+        BindDenial.KIND: (
+            f"To keep the object, use kind {kind}. To drop it and create it as {with_article(requester.kind)}, apply "
+            f"the {kind} again with deletionPolicy: Delete, and delete it once it is ready."
+        ),
         BindDenial.NAMESPACE: (
             f"Ask your Freehold administrator to run `freehold claims transfer {claim.name} --to-namespace "
             f"{requester.namespace}` or {release}."

@@ -2,7 +2,7 @@
 
 A successor has the same kind as the holder. It is in the same namespace, or the holder or its Namespace names it in
 the transfer-to annotation and it accepts with the transfer-from annotation. It gets the claim once the holder is
-deleted, or from a Released claim at any later time.
+deleted, or from a Released claim at any later time. A resource of another kind only waits until the name is free.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from datetime import datetime
 from enum import Enum
 
 from freehold.api.annotations import REPLACES_ANNOTATION, TRANSFER_ANNOTATION, TRANSFER_FROM_ANNOTATION
+from freehold.base.identity import Name
 from freehold.claims.confirmation import with_tokens_used
 from freehold.claims.model import Claim, ClaimSpec, Holder, Released
 from freehold.claims.rules import transfer_claim
@@ -93,9 +94,7 @@ def succession(
     """
     holder, successor = claim.holder, requested.holder
     if not holder.has_kind_of(successor):
-        # A policy or key moves between a field and its own kind. The claim is deleted first, so no proof passes on.
-        moves = (claim.reservation or requested.reservation) and holder.namespace == successor.namespace
-        return Succession.DELETION if moves and (state.terminating or requester.replaces == holder.name) else None
+        return Succession.DELETION if _replaces_other_kind(claim, state, requested, requester) else None
     if state.transfer_target:
         return Succession.DELETION if state.transfer_target.is_same(successor) else None
     if successor.namespace != holder.namespace:
@@ -103,6 +102,20 @@ def succession(
     if state.terminating or requester.replaces in ("*", holder.name):
         return Succession.DELETION
     return Succession.REMOVAL if requester.moves_grants else None
+
+
+def _replaces_other_kind(claim: ClaimSpec, state: HolderState, requested: ClaimSpec, requester: Requester) -> bool:
+    """Return True if a resource may wait for the name of another kind. No proof of ownership passes on.
+
+    It creates its own object once the holder has dropped the old one and deleted the claim.
+    """
+    if claim.holder.namespace != requested.holder.namespace:
+        return False
+    if claim.reservation or requested.reservation:
+        # A policy or key moves between a field and its own kind.
+        return state.terminating or requester.replaces == claim.holder.name
+    is_object = isinstance(claim.identity.identity.name, Name)
+    return is_object and (state.terminating or requester.replaces in ("*", claim.holder.name))
 
 
 def takes_reservation(holder: Holder, successor: Holder, requester: Requester) -> bool:

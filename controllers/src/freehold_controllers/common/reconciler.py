@@ -80,6 +80,8 @@ class Reconciler(ABC, Generic[C]):
             blocked = deletion_blocked(blocked, read_only=self._read_only)
         elif blocked.caused_by_others and is_stalled(blocked):
             blocked = self._await_others(resource, blocked, started)
+        elif blocked.missing_dependency and not resource.deleting:
+            blocked = replace(blocked, overdue=self._has_settled(resource))
         await self.report_blocked(ctx, blocked)
         if blocked.retry_after is not None:
             return RetryAfter(blocked.retry_after)
@@ -98,18 +100,25 @@ class Reconciler(ABC, Generic[C]):
 
     def _await_others(self, resource: Object, blocked: Blocked, started: float) -> Blocked:
         """Retry while the resources that were applied together may be in progress. Stalled makes Flux fail at once."""
-        tracker = self._common.tracker
-        last_ready = tracker.last_ready(resource.namespace)
-        if not is_current(resource, STALLED):
+        if not self._has_settled(resource):
+            # The delay doubles, because it equals the time waited so far.
             waited = time_in_condition(resource, RECONCILING, self._common.now)
-            quiet = min(waited.total_seconds(), monotonic() - last_ready)
-            if not is_current(resource, RECONCILING) or quiet < SETTLE_PERIOD.total_seconds():
-                # The delay doubles, because it equals the time waited so far.
-                longest = _MAX_RETRY_DELAY if self._track_if_quiet(resource, started) else _BUSY_PERIOD
-                delay = min(max(waited, _MIN_RETRY_DELAY), longest)
-                return replace(blocked, retryable=True, retry_after=delay, condition=RECONCILING)
+            longest = _MAX_RETRY_DELAY if self._track_if_quiet(resource, started) else _BUSY_PERIOD
+            delay = min(max(waited, _MIN_RETRY_DELAY), longest)
+            return replace(blocked, retryable=True, retry_after=delay, condition=RECONCILING)
+        tracker = self._common.tracker
         tracker.track_namespace(resource.key)
-        return replace(blocked, retry_after=_MIN_RETRY_DELAY) if last_ready > started else blocked
+        if tracker.last_ready(resource.namespace) > started:
+            return replace(blocked, retry_after=_MIN_RETRY_DELAY)
+        return blocked
+
+    def _has_settled(self, resource: Object) -> bool:
+        """Return True if the resource has waited for `SETTLE_PERIOD`, and none of its namespace became Ready in it."""
+        if is_current(resource, STALLED):
+            return True
+        waited = time_in_condition(resource, RECONCILING, self._common.now)
+        quiet = min(waited.total_seconds(), monotonic() - self._common.tracker.last_ready(resource.namespace))
+        return is_current(resource, RECONCILING) and quiet >= SETTLE_PERIOD.total_seconds()
 
     def _track_if_quiet(self, resource: Object, started: float) -> bool:
         """Enqueue the resource when another one of its namespace becomes Ready, and return True.

@@ -26,7 +26,7 @@ SYNCED = "Synced"
 DRIFT_DETECTED = "DriftDetected"
 CONVERGING = "Converging"
 RECONCILING = "Reconciling"
-"""True while a rejected statement is retried, because another resource may still remove the cause."""
+"""True while a rejected statement or a missing dependency is retried, because another resource may remove the cause."""
 REFERENCES_RESOLVED = "ReferencesResolved"
 DELETE_BLOCKED = "DeleteBlocked"
 OVERRIDDEN = "Overridden"
@@ -192,6 +192,8 @@ def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
         updates[blocked.condition] = as_true if blocked.condition in _ABNORMAL_TRUE else as_false
     if is_stalled(blocked):
         updates[STALLED] = as_true
+    elif blocked.missing_dependency and not resource.deleting:
+        updates[RECONCILING] = as_true
     return updates
 
 
@@ -208,7 +210,7 @@ def stays_ready(blocked: Blocked, resource: Object) -> bool:
 
 def is_stalled(blocked: Blocked) -> bool:
     """Return True if the failure needs intervention. Tools that use kstatus treat Stalled as failed."""
-    if blocked.needs_grant:
+    if blocked.needs_grant or blocked.overdue:
         return True
     return not (blocked.keeps_ready or blocked.retryable or blocked.reason in RETRYABLE or blocked.reason in WAITING)
 

@@ -107,7 +107,7 @@ class Reason(StrEnum):
 
     DEPENDENCY_NOT_READY = "DependencyNotReady"
     """The ProviderConfig, a referenced resource, or the parent database or schema is missing or not ready. Remedy:
-    Create or fix the dependency named in the message."""
+    Create or fix the dependency named in the message. One that stays missing makes the resource `Stalled`."""
     CONFLICT_DETECTED = "ConflictDetected"
     """Another resource owns the object. Remedy: Choose another name, or have the owner transfer it. `freehold whoowns`
     finds the owner.
@@ -316,6 +316,8 @@ class Blocked:
         delay_first_retry: Back off before the first retry as well.
         retry_after: The wait ends after this time. It is not a failure, and does not block a deletion.
         caused_by_others: A change to another resource of the namespace may remove the cause.
+        missing_dependency: An object or resource that the spec needs does not exist or is unsuitable. It is retried.
+        overdue: The dependency is still missing after the settle period, so the resource is stalled.
         pause_for: The external system is unavailable, so all resources that use it wait this long.
         suppress_event: The cause is already being handled, so no warning Event is needed.
         condition: Type of an additional condition to set to False.
@@ -332,6 +334,8 @@ class Blocked:
     delay_first_retry: bool = False
     retry_after: timedelta | None = None
     caused_by_others: bool = False
+    missing_dependency: bool = False
+    overdue: bool = False
     pause_for: timedelta | None = None
     suppress_event: bool = False
     condition: str | None = None

@@ -156,7 +156,9 @@ class ClusterContext:
         self.resource = resource
         self.cnpg_databases = CnpgDatabases(children, key)
         message = f"spec.clusterRef: {key} not found; create it, or set spec.clusterRef.namespace to its namespace"
-        self.state: ReachableServer | ReconcileError = ReconcileError("ClusterNotFound", message, waiting=True)
+        self.state: ReachableServer | ReconcileError = ReconcileError(
+            "ClusterNotFound", message, waiting=True, missing_dependency=True
+        )
         self.data_gone = True
         self.endpoints: Mapping[str, str] = {}
 

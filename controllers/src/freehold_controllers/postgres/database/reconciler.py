@@ -22,6 +22,7 @@ from freehold.admission.validate import reference_error, spec_error
 from freehold.api.annotations import FINALIZER, is_abandoned
 from freehold.api.model import format_validation_error
 from freehold.claims import rules
+from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api.cluster import PostgresClusterSpec, allowed_role_options
@@ -42,6 +43,7 @@ from freehold.postgres.sql.statements import roles_owned_by
 from freehold.telemetry import logs
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.reconciler import SETTLE_PERIOD
 from freehold_controllers.common.status import READY
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.context import PostgresDependencies
@@ -403,12 +405,23 @@ def _summarize_status(resource: DatabaseResource) -> None:
     status.update(databases=[each.status for each in resource.databases] or None, binding=_binding(resource))
     # Report errors that need user action before those that only need time.
     error = resource.blocked or min(errors, key=lambda each: each.waiting, default=unreachable)
+    if error and error.missing_dependency and not obj.deleting:
+        error = _await_cluster(resource, error)
     if error:
         status.set_error(CONVERGED, error)
     else:
         status.set_true(CONVERGED, "Converged", "the resource is up to date")
         status.update(converged_generation=obj.generation)
     _set_readiness(resource, error, reachable=unreachable is None, paused=paused)
+
+
+def _await_cluster(resource: DatabaseResource, error: ReconcileError) -> ReconcileError:
+    """Retry a missing cluster for `SETTLE_PERIOD`, and then report a failure. Its creation starts a reconcile."""
+    conditions = (each for each in get_conditions(resource.resource) if each.type == CLUSTER_READY)
+    since = next((each.last_transition_time for each in conditions if each.status == "False"), None)
+    if since is None or resource.cluster.deps.now - since < SETTLE_PERIOD:
+        return replace(error, retryable=True)
+    return replace(error, waiting=False)
 
 
 def _set_readiness(resource: DatabaseResource, error: ReconcileError | None, *, reachable: bool, paused: bool) -> None:

@@ -100,7 +100,8 @@ class ReconcileContext:
 
 def _raise_for(finding: Finding | None) -> None:
     if finding:
-        raise ReconcileError(Reason(finding.cause), finding.message, keeps_ready=finding.cause == Cause.DEPENDENCY)
+        missing = finding.cause == Cause.DEPENDENCY
+        raise ReconcileError(Reason(finding.cause), finding.message, keeps_ready=missing, missing_dependency=missing)
 
 
 class CustomReconciler(Reconciler[ReconcileContext]):

@@ -99,7 +99,8 @@ class FieldExportReconciler(CustomReconciler):
         path = KINDS[source.kind].resource.path
         obj = await self._deps.getter_for(ctx.key)(path, source.namespace, source.name)
         if obj is None:
-            raise _not_ready_error(f"{source} not found. Create it, or create a FieldExport for another resource.")
+            message = f"{source} not found. Create it, or create a FieldExport for another resource."
+            raise _not_ready_error(message, missing=True)
         ready = prepare.current_ready_condition(obj)
         if ready is None or ready.status != "True":
             raise _not_ready_error(
@@ -138,7 +139,8 @@ class FieldExportReconciler(CustomReconciler):
 def _status_value(source: Object, path: str) -> str:
     value = field_export.value_at(source.status, field_export.parse_status_path(path))
     if value is None:
-        raise _not_ready_error(f"{source.key} has no {path} yet. Wait until it is set, or correct spec.from.path.")
+        message = f"{source.key} has no {path} yet. Wait until it is set, or correct spec.from.path."
+        raise _not_ready_error(message, missing=True)
     return field_export.serialize_value(value)
 
 
@@ -304,5 +306,5 @@ def _source_key(ctx: ReconcileContext, spec: FieldExportSpec) -> Key:
     return Key(resource.kind, ctx.resource.namespace, resource.name)
 
 
-def _not_ready_error(message: str) -> ReconcileError:
-    return ReconcileError(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True)
+def _not_ready_error(message: str, *, missing: bool = False) -> ReconcileError:
+    return ReconcileError(Reason.DEPENDENCY_NOT_READY, message, keeps_ready=True, missing_dependency=missing)

@@ -77,9 +77,8 @@ class Connector:
         self._tracker.track(dependent, Key(PROVIDER_CONFIG.kind, namespace, name))
         config = self._configs.get((namespace, name))
         if config is None:
-            raise _not_ready_error(
-                f"ProviderConfig {namespace}/{name} not found. Create it, or correct spec.providerRef."
-            )
+            message = f"ProviderConfig {namespace}/{name} not found. Create it, or correct spec.providerRef."
+            raise replace(_not_ready_error(message), missing_dependency=True)
         if config.deleting and not deleting:
             raise _not_ready_error(
                 f"ProviderConfig {namespace}/{name} is being deleted. Use another one in spec.providerRef."

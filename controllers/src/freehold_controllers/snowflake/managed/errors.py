@@ -83,6 +83,7 @@ def blocked_by_error(
         needs_grant=reason is Reason.MISSING_PRIVILEGE,
         delay_first_retry=error_class in _DELAYS_FIRST_RETRY and not caused_by_others,
         caused_by_others=caused_by_others,
+        missing_dependency=reason is Reason.DEPENDENCY_NOT_READY,
         trace=trace,
     )
 

@@ -159,13 +159,13 @@ async def _get_ready_dependency(
                 "references until all resources are ready."
             )
         if ready is None:
-            raise unresolved_error(f"{ref} is not reconciled yet", keeps_ready=True, suppress_event=True)
+            raise _not_ready_error(f"{ref} is not reconciled yet", keeps_ready=True, suppress_event=True)
         # In a chain of waiting resources, only the first records an Event.
         waiting = ready.reason == Reason.DEPENDENCY_NOT_READY
         # A stalled dependency blocks observation indefinitely, so this resource must not stay Ready.
         stalled = any(each.type == STALLED and each.status == "True" for each in get_conditions(resource))
         keeps_ready = not (waiting or stalled or ready.reason in OBJECT_LOST)
-        raise unresolved_error(f"{ref} is not ready: {ready.reason}", keeps_ready=keeps_ready, suppress_event=waiting)
+        raise _not_ready_error(f"{ref} is not ready: {ready.reason}", keeps_ready=keeps_ready, suppress_event=waiting)
     if resource.status.get("account") != account:
         # A name from another account would be mistaken for the object with that name in this account.
         raise unresolved_error(f"{ref} is in account {resource.status.get('account')}, not in {account}")
@@ -225,11 +225,16 @@ def _reference_key(ref: ResourceRef) -> Key:
     return Key(ref.kind, ref.namespace, ref.name)
 
 
-def unresolved_error(message: str, *, keeps_ready: bool = False, suppress_event: bool = False) -> ReconcileError:
-    """Return the error for an unresolved reference. The resource is enqueued when the dependency changes.
+def unresolved_error(message: str) -> ReconcileError:
+    """Return the error for a missing or unusable dependency. The resource is enqueued when the dependency changes."""
+    return ReconcileError(Reason.DEPENDENCY_NOT_READY, message, missing_dependency=True, condition=REFERENCES_RESOLVED)
+
+
+def _not_ready_error(message: str, *, keeps_ready: bool, suppress_event: bool) -> ReconcileError:
+    """Return the error for a referenced resource that is not Ready. Only that one becomes Stalled if the cause lasts.
 
     Args:
-        keeps_ready: The dependency still exists, so an object already created with it is unaffected.
+        keeps_ready: An object that was already created with the dependency is unaffected.
         suppress_event: The dependency is still becoming ready, so no Event is needed.
     """
     return ReconcileError(
@@ -245,7 +250,9 @@ async def check_provider_usable(deps: Dependencies, kind: DeclaredKind, resource
     """Raise `ReconcileError` if the namespace may not use the ProviderConfig. A paused resource does not use it."""
     get = deps.getter_for(resource.key)
     if not resource.spec.get("paused") and (finding := await permission_error(kind, resource, get, deps.policy)):
-        raise ReconcileError(Reason(finding.cause), finding.message)
+        raise ReconcileError(
+            Reason(finding.cause), finding.message, missing_dependency=finding.cause == Cause.DEPENDENCY
+        )
 
 
 def subject_of(deps: Dependencies, managed: ManagedResource, get: ResourceGetter) -> SnowflakeSubject:

@@ -233,7 +233,7 @@ async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_obje
         message = (
             f"{running_object.target} is running, and its new owner lacks {privilege}. {remedy}, or suspend it first."
         )
-        return Blocked(Reason.DEPENDENCY_NOT_READY, message, retryable=True, caused_by_others=True)
+        return Blocked(Reason.DEPENDENCY_NOT_READY, message, caused_by_others=True, missing_dependency=True)
     return None
 
 

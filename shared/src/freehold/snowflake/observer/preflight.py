@@ -92,6 +92,7 @@ async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | No
                 f"Cannot create {observer.target}: {parent.target} not found. Create it, correct {field}Name, or use "
                 f"{field}Ref.",
                 caused_by_others=True,
+                missing_dependency=True,
             )
     return await _check_prerequisite(observer, spec)
 
@@ -108,7 +109,7 @@ async def _check_prerequisite(observer: Observer, spec: SnowflakeSpec) -> Blocke
         return None
     if reason := prerequisite.unready and prerequisite.unready(observed.row):
         message = f"Cannot create {observer.target}: {target} {reason}."
-        return Blocked(Reason.DEPENDENCY_NOT_READY, message, caused_by_others=True)
+        return Blocked(Reason.DEPENDENCY_NOT_READY, message, caused_by_others=True, missing_dependency=True)
     for flag, description in prerequisite.rejected_flags.items():
         if observed.row.get(flag) in ("Y", "true"):
             message = (

@@ -52,6 +52,18 @@ async def test_database_waits_for_missing_cluster(world: PostgresWorld) -> None:
     assert app.can_log_in()
 
 
+async def test_database_is_stalled_while_its_cluster_stays_missing(world: PostgresWorld) -> None:
+    app = Application(world)
+    app.declare()
+    await world.run(30)
+    assert app.condition("Stalled") == ""
+    await world.run(45)
+    assert app.condition("Stalled").startswith("True ClusterNotFound")
+    world.declare()
+    await world.run(25)
+    assert (app.ready, app.condition("Stalled")) == (True, "")
+
+
 async def test_new_database_does_not_affect_readiness_of_cluster_or_other_databases(app: Application) -> None:
     await Application(app.world, "other").provision("shop")
     versions = [each for each in app.world.history if each.kind == CLUSTERS.kind or each.name == "app"]

@@ -188,6 +188,7 @@ def find_problems(decisions: Sequence[Decision], role: str) -> Iterator[Blocked]
             f"nothing is granted for {format_names(absent)}, which does not exist or is not visible to role {role}. "
             "Create it, correct its name, or grant the role a privilege on it.",
             caused_by_others=True,
+            missing_dependency=True,
         )
     if drifted := {(each.rule.grantee, grant) for each in decisions for grant in each.drifted}:
         yield Blocked(

@@ -18,6 +18,7 @@ from freehold.catalog.crd import build_crd, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.harms import Harm
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, Property, SpecField
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -165,6 +166,19 @@ def _cost_lines(kind: Kind) -> Iterator[str]:
     if kind.recreation_cost:
         link = "[recreated](../../guides/confirming-changes.md#recreation)"
         yield from (f"If the object is {link}, {kind.recreation_cost}.", "")
+    if kind.harms:
+        link = "[dependents](../../guides/confirming-changes.md#dependents)"
+        yield from (f"These changes harm its {link}, and need a confirmation if it has any:", "")
+        yield from table(("Change", "Effect"), map(_harm_row, kind.harms))
+
+
+def _harm_row(harm: Harm) -> tuple[str, str]:
+    changes = [f"`{each.field}` {each.description}" for each in harm.changes]
+    if harm.recreation:
+        changes.append("a recreation")
+    if harm.rename:
+        changes.append("a rename")
+    return ", ".join(changes), f"Its {harm.dependents.plural.lower()} {harm.effect}"
 
 
 def _output_lines(kind: Kind) -> Iterator[str]:

@@ -81,7 +81,8 @@ def grantee_identity(account: str, grantee: Grantee) -> Identity:
     return Identity(account, "", bindings.grant("USAGE", bindings.ACCOUNT, grantee.part))
 
 
-def _name_filter(provider: Provider, resource: Key, policy: Policy) -> MayName:
+def name_filter(provider: Provider, resource: Key, policy: Policy) -> MayName:
+    """Return the test whether the lists of a ProviderConfig allow a resource's namespace to name an object."""
     permissions = permissions_of(provider, resource.namespace, policy)
 
     def may_name(object_type: str, name: Parts | None) -> bool:
@@ -156,7 +157,7 @@ class ClusterRules:
     async def name_filter(self) -> MayName:
         """Return the test whether the lists of the resource's ProviderConfig allow its namespace to name an object."""
         login = await self._find_login(self.resource.key)
-        return _name_filter(login[1], self.resource.key, self.policy) if login else lambda _type, _name: False
+        return name_filter(login[1], self.resource.key, self.policy) if login else lambda _type, _name: False
 
     async def find_role(self, rule: GrantRule) -> str | None:
         """See `Cluster.find_role`."""
@@ -208,7 +209,7 @@ class ClusterRules:
         moved.update((each.type, name) for each, name in trace.left.items())
         if not moved or (login := await self._find_login(rule.holder)) is None:
             return []
-        may_name = _name_filter(login[1], rule.holder, self.policy)
+        may_name = name_filter(login[1], rule.holder, self.policy)
         touched = (TouchedObject(namespace_class_of(type_), name.parts, "grantOn", "") for type_, name in moved)
         return [each.name for each in touched if not may_name(each.type, each.name) or await is_refused(each)]
 

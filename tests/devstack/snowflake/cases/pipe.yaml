@@ -27,6 +27,19 @@ a pipe shows its definition and needs its table and stage:
   - {sql: SELECT SYSTEM$PIPE_STATUS('p'), error: '002003', text: does not exist}
   - {sql: DROP PIPE IF EXISTS p, effect: []}
 
+# https://docs.snowflake.com/en/user-guide/data-load-snowpipe-manage#changing-the-cloud-parameters-of-the-referenced-stage
+a pipe stops when its stage gets another location:
+  - CREATE DATABASE d
+  - CREATE TABLE t (a INT)
+  - CREATE STAGE s URL = 's3://b/'
+  - CREATE PIPE p AS COPY INTO t FROM @s
+  - ALTER STAGE s SET COMMENT = 'c'
+  - {sql: SELECT SYSTEM$PIPE_STATUS('p') AS s, rows: [{S: '{"executionState":"RUNNING","pendingFileCount":0}'}]}
+  - ALTER STAGE s SET URL = 's3://c/'
+  - {sql: SELECT SYSTEM$PIPE_STATUS('p') AS s, rows: [{S: '{"executionState":"STOPPED_STAGE_ALTERED","pendingFileCount":0}'}]}
+  - CREATE OR REPLACE PIPE p AS COPY INTO t FROM @s
+  - {sql: SHOW PIPES, rows: [{invalid_reason: null}]}
+
 # https://docs.snowflake.com/en/sql-reference/sql/create-pipe#optional-parameters
 automatic loading creates a notification channel:
   - {provided: {INTEGRATION: [NI]}}

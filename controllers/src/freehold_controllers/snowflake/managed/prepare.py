@@ -8,6 +8,7 @@ from typing import cast
 
 from pydantic import ValidationError
 
+from freehold.admission.grant_rules import name_filter
 from freehold.admission.owners import OwnerLookup
 from freehold.admission.permissions import access_denial, is_adopted_elsewhere, namespace_denial, role_refusal
 from freehold.admission.result import Cause
@@ -28,11 +29,13 @@ from freehold.snowflake.client.credentials import SecretValues
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.harms import FoundDependents, Harm
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import find_references, find_secret_references
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import reference_verbs
+from freehold.snowflake.observer.dependents import find_dependents
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.state import matches_ownership
 from freehold.snowflake.tenancy import consent
@@ -347,6 +350,16 @@ async def check_permission(deps: Dependencies, dependent: Key, spec: SnowflakeSp
         raise ReconcileError(Reason(denial.reason), denial.message)
     if message := await role_refusal(provider, usage, get):
         raise ReconcileError(Reason.NOT_ALLOWED_BY_OWNER, message)
+
+
+async def list_dependents(
+    deps: Dependencies, managed: ManagedResource, client: ExternalClient, harms: Collection[Harm]
+) -> FoundDependents:
+    """Call `find_dependents`. Objects that the resource's namespace may not name are only counted."""
+    provider = await resolve_provider(managed.key.namespace, managed.spec, deps.getter_for(managed.key))
+    if isinstance(provider, Unresolved):
+        raise unresolved_error(str(provider))
+    return await find_dependents(client, harms, name_filter(provider, managed.key, deps.policy))
 
 
 async def check_adoption(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> None:

@@ -26,6 +26,7 @@ from freehold.catalog import column_renames
 from freehold.catalog.named_objects import used_objects
 from freehold.catalog.resolve import resolves_to
 from freehold.claims.acquire import Acquired, AcquireMode, TransferPending, acquire
+from freehold.claims.confirmation import Tokens
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Rename, new_claim
 from freehold.claims.renames import (
     NameChange,
@@ -50,6 +51,7 @@ from freehold.snowflake.planner.decide_rename import (
     MoveProof,
     NothingToRename,
     SendRename,
+    check_rename_confirmed,
     check_rename_lockout,
     decide_rename,
     is_owned,
@@ -237,6 +239,8 @@ async def _rename_claimed(
         await source.release()
     if isinstance(decision, Blocked):
         raise ReconcileError.of(decision)
+    if isinstance(decision, SendRename):
+        await _check_dependents(deps, managed, client, source)
     if isinstance(decision, SendRename | MoveProof):
         if isinstance(old, Absence) and isinstance(new, Absence) and (proof := source.spec.ownership):
             # An object of another type may have the new name. The CREATE records a verified proof again.
@@ -248,6 +252,18 @@ async def _rename_claimed(
             await _send(deps, managed, client, source, target, name)
         else:
             await _finish(deps, managed, source, target, name)
+
+
+async def _check_dependents(
+    deps: Dependencies, managed: ManagedResource, client: ExternalClient, source: ClaimHandle
+) -> None:
+    """Raise `ReconcileError` if the rename harms other objects and is not confirmed."""
+    if harms := [each for each in managed.kind.harms if each.rename]:
+        found = await prepare.list_dependents(deps, managed, client, harms)
+        inputs = _build_input(deps, managed, client, source)
+        raise_if_blocked(
+            check_rename_confirmed(replace(inputs, dependents=found, tokens=Tokens.of(managed.object, deps.now)))
+        )
 
 
 async def _send(

@@ -61,6 +61,7 @@ from freehold.snowflake.model.capabilities import (
     manifest_names,
     query_names,
 )
+from freehold.snowflake.model.harms import Harm
 from freehold.snowflake.model.observation import (
     NO_TIMESTAMP,
     PARSE_ERRORS,
@@ -164,6 +165,7 @@ class Kind(ABC):
     # Only one of the subclasses accepts each of these. The other keeps the default, so callers need no type test.
     holds_data: bool = field(default=False, init=False)
     recreation_cost: str = field(default="", init=False)
+    harms: tuple[Harm, ...] = field(default=(), init=False)
     signature: Callable[[Any], Sequence[str]] | None = field(default=None, init=False)
     statement_timeout: timedelta | None = field(default=None, init=False)
     show: ShowOptions = field(default=ShowOptions(like=False, paginated=False, database_column=""), init=False)
@@ -543,6 +545,7 @@ class ObjectKind(_TypedKind[S]):
         holds_data: Dropping an object loses data. This selects the safer defaults for deletion and for adopted and
             missing objects, and makes drops count against the hourly limit.
         recreation_cost: What a recreation costs in state or money, as a clause, such as "its load history is lost".
+        harms: The changes that harm other objects.
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
@@ -552,6 +555,7 @@ class ObjectKind(_TypedKind[S]):
     type: ObjectType
     holds_data: bool = field()
     recreation_cost: str = ""
+    harms: tuple[Harm, ...] = ()
     signature: Callable[[S], Sequence[str]] | None = None
     statement_timeout: timedelta | None = None
     show: ShowOptions = field(default_factory=ShowOptions)
@@ -569,6 +573,7 @@ class ObjectKind(_TypedKind[S]):
         for name in ("name", "databaseName", "schemaName")[: self.scope.value]:
             if name not in declared.fields:
                 yield f"spec: scope {self.scope.name} requires the field {name}. Add it"
+        yield from declared.check_fields("harms", (each.field for harm in self.harms for each in harm.changes))
         if self.needs_create_or_alter and not self.alter.create_or_alter:
             yield "alter.create_or_alter: a field can be changed only by CREATE OR ALTER. Set it to True"
 

@@ -46,6 +46,11 @@ class Change(Enum):
         """True for the operations that keep the object and its data."""
         return self in (Change.ALTER, Change.CREATE_OR_ALTER)
 
+    @property
+    def is_sent(self) -> bool:
+        """True for the operations that an update sends after a change of the spec."""
+        return self.in_place or self is Change.CONFIRMED_DESTRUCTIVE
+
 
 @dataclass(frozen=True)
 class IgnoredError:

@@ -54,9 +54,14 @@ class DetachPlan:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FieldDiff(ItemDiff):
-    """A difference in a managed field, or in one of its items if `path` is not empty."""
+    """A difference in a managed field, or in one of its items if `path` is not empty.
+
+    Attributes:
+        harm: The effect of its correction on the dependents that were found, as a clause. See `Harm`.
+    """
 
     field: SpecField
+    harm: str = ""
 
     @classmethod
     def from_item(cls, field: SpecField, item: ItemDiff) -> FieldDiff:
@@ -74,9 +79,10 @@ class FieldDiff(ItemDiff):
 
     @property
     def cost(self) -> str | None:
-        """The cost in data or money of correcting the difference in place, or None. See `Property.cost`."""
+        """The cost of correcting the difference in place, or None. It consists of `Property.cost` and `harm`."""
         cost = self.field.property.cost
-        return cost(self.observed, self.desired) if cost and self.change.in_place else None
+        own = cost(self.observed, self.desired) if cost and self.change.in_place else None
+        return ", and ".join(filter(None, (own, self.harm))) or None
 
     def __str__(self) -> str:
         if self.message:

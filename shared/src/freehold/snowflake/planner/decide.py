@@ -24,6 +24,7 @@ from freehold.base.identifiers import quote
 from freehold.claims.confirmation import Token, unused_entries, with_entries_used, with_tokens_used
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
+from freehold.snowflake.model.harms import Harm, format_harms
 from freehold.snowflake.model.observation import NO_TIMESTAMP, UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -295,7 +296,7 @@ def after_confirmed_changes(subject: ReconcileInput, observed: ObservedState | N
 
 def _pending_hashes(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> set[str]:
     """Return the hashes of the changes that are not done yet, and that a token may confirm."""
-    changes = (each for each in diffs if is_spec_change(subject, each) and each.change.in_place)
+    changes = (each for each in diffs if is_spec_change(subject, each) and each.change.is_sent)
     sent = (each.name for change in changes for each in statements.applied_with(subject.kind, change, diffs))
     pending = set(_change_hashes(subject, sent))
     if unsafe := _unsafe(diffs):
@@ -347,6 +348,27 @@ def _is_correctable(subject: ReconcileInput, drift: FieldDiff, diffs: tuple[Fiel
     return drift.change.in_place and not any(each.cost for each in sent)
 
 
+def find_harms(subject: ReconcileInput, observed: Observation) -> list[Harm]:
+    """Return the harms that the next statements or a recreation would cause. Their dependents must be looked up."""
+    kind = subject.kind
+    if not _is_ours(subject, observed):
+        return []
+    diffs = _compute_diffs(subject, observed)
+    is_broken = kind.health is not None and isinstance(kind.health.check(observed), Broken)
+    may_recreate = is_broken or bool(_unsafe(diffs))
+    if subject.spec.management_policies.drift_policy == "detect-only":
+        changes = (each for each in diffs if is_spec_change(subject, each))
+        diffs = tuple(each for change in changes for each in statements.applied_with(kind, change, diffs))
+    return [each for each in kind.harms if (may_recreate and each.recreation) or any(map(each.is_caused_by, diffs))]
+
+
+def _with_harm(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:
+    if not subject.dependents:
+        return difference
+    harms = (each for each in subject.kind.harms if each.is_caused_by(difference))
+    return replace(difference, harm=format_harms(harms, subject.dependents))
+
+
 def _with_cost_remedy(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:
     """Add the cause and the remedy to drift that is not corrected because of its cost."""
     if not difference.cost or difference.remedy or is_spec_change(subject, difference):
@@ -377,7 +399,7 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
     kind, target, spec = subject.kind, subject.target, subject.spec
     tracked = {*subject.tracked, *fields_set_on_deletion(subject)} - _never_applied(subject, observed)
     diffs = tuple(
-        _with_cost_remedy(subject, each)
+        _with_cost_remedy(subject, _with_harm(subject, each))
         for each in diff.diff_fields(kind, spec, observed, tracked, subject.unsent)
         if _is_actionable(subject, each)
     )
@@ -470,7 +492,7 @@ def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ..
 
 
 def _request_recreation(subject: ReconcileInput, unsafe: Iterable[FieldDiff], reason: Reason, message: str) -> Blocked:
-    message += f" {validation.format_recreation_request(subject.kind)}"
+    message += f" {validation.format_recreation_request(subject.kind, subject.dependents)}"
     return subject.tokens.request(subject.claim, _recreation_hashes(subject, unsafe), reason, message)
 
 
@@ -480,7 +502,7 @@ def _with_recreation_remedy(subject: ReconcileInput, diffs: tuple[FieldDiff, ...
     if last is None:
         return diffs
     token = subject.tokens.issue(subject.claim, _recreation_hashes(subject, _unsafe(diffs)))
-    cost = subject.kind.recreation_cost or "its data is lost"
+    cost = validation.format_recreation_cost(subject.kind, subject.dependents)
     remedy = f"only a recreation corrects this, and then {cost}; to confirm that, set the annotation {CONFIRM}={token}"
     return tuple(replace(each, remedy=remedy) if each is last else each for each in diffs)
 

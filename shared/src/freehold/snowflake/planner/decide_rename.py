@@ -8,7 +8,9 @@ from dataclasses import dataclass
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identity import Identity
 from freehold.kube.objects import Object
+from freehold.snowflake.model.harms import format_harms
 from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner import hashes, validation
 from freehold.snowflake.planner.decide import decide
 from freehold.snowflake.planner.state import (
     Absence,
@@ -96,6 +98,16 @@ def _decide_without_object(
             f"Revert spec.name until the object is recreated, or run {format_resolve_all_grant(subject.role)}.",
         )
     return MoveProof() if proof and not isinstance(new, Observation) else NothingToRename()
+
+
+def check_rename_confirmed(subject: ReconcileInput) -> Blocked | None:
+    """Block a rename that harms `subject.dependents`, unless the token confirms the new name."""
+    cost = format_harms((each for each in subject.kind.harms if each.rename), subject.dependents)
+    needed = hashes.change_hashes(subject.kind, subject.spec, ["name"])
+    if not cost or subject.tokens.confirms(subject.claim, needed):
+        return None
+    message = f"{subject}: {validation.format_cost_request([('name', cost)])}"
+    return subject.tokens.request(subject.claim, needed, Reason.CONFIRMATION_REQUIRED, message)
 
 
 def is_owned(subject: ReconcileInput, observed: Observation | Absence) -> bool:

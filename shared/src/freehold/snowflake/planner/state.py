@@ -19,6 +19,7 @@ from freehold.claims.confirmation import Tokens, unused_entries
 from freehold.claims.model import AttachmentProof, ClaimSpec, Holder, ObjectProof, OwnershipProof
 from freehold.claims.rules import transfer_target
 from freehold.kube.objects import Object
+from freehold.snowflake.model.harms import FoundDependents
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, Target
@@ -85,6 +86,7 @@ class ReconcileInput:
         withdrawn: The target is a privilege that was removed from the spec, so no deletion policy keeps it.
         on_own_object: The target is a protective binding on an object of the resource's namespace.
         renamed_to: The current name of the owned object, if it was renamed, moved or swapped outside Freehold.
+        dependents: The objects that the pending changes would harm. Empty until they are looked up.
         takeover: Time at which this installation took the resource over from another one, on Snowflake's clock.
     """
 
@@ -115,6 +117,7 @@ class ReconcileInput:
     on_own_object: bool = False
     container: ClaimSpec | None = None
     renamed_to: Target | None = None
+    dependents: FoundDependents = field(default_factory=dict)
     takeover: datetime | None = None
 
     def __str__(self) -> str:

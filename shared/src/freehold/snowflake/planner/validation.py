@@ -8,6 +8,7 @@ from typing import Any
 
 from freehold.api.access import WILDCARD
 from freehold.api.model import Model, nested_model
+from freehold.snowflake.model.harms import FoundDependents, format_harms
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import ClausePosition, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -138,11 +139,23 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
     )
 
 
-def format_recreation_request(kind: Kind) -> str:
+_DATA_LOSS = "its data is lost"
+
+
+def format_recreation_cost(kind: Kind, found: FoundDependents | None) -> str:
+    """Return the cost of a recreation as a clause. `found` is None if the dependents cannot be looked up."""
+    harms = [each for each in kind.harms if each.recreation]
+    if found is None:
+        found = {each.dependents: "if any" for each in harms}
+    own = kind.recreation_cost or _DATA_LOSS
+    return ", and ".join(filter(None, (own, format_harms(harms, found))))
+
+
+def format_recreation_request(kind: Kind, found: FoundDependents | None = None) -> str:
     """Return the cost of a recreation, followed by the start of the sentence that asks for its confirmation."""
-    if kind.recreation_cost:
-        return f"If it is recreated, {kind.recreation_cost}. To drop and recreate it"
-    return "To drop and recreate it, losing its data"
+    if (cost := format_recreation_cost(kind, found)) == _DATA_LOSS:
+        return "To drop and recreate it, losing its data"
+    return f"If it is recreated, {cost}. To drop and recreate it"
 
 
 def format_cost_request(costs: Iterable[tuple[str, str]]) -> str:

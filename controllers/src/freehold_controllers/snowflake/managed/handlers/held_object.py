@@ -35,6 +35,7 @@ from freehold.snowflake.planner.decide import (
     decide,
     decide_disabling,
     find_drift,
+    find_harms,
     is_applied_but_unhealthy,
     outstanding_token,
 )
@@ -71,7 +72,7 @@ from freehold_controllers.snowflake.managed.create import (
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.replacement import replace_object
-from freehold_controllers.snowflake.managed.prepare import PreparedResource
+from freehold_controllers.snowflake.managed.prepare import PreparedResource, list_dependents
 from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
@@ -181,7 +182,7 @@ class HeldObject:
             inputs = await _record_redefined(handle, inputs, state)
             inputs = await with_new_name(client, deps.store, inputs, state)
             inputs = await _record_confirmed(handle, inputs, state)
-            decision = await _decide(inputs, state)
+            decision = await self._decide_with_dependents(inputs, state)
             await rename.check_decision(deps, managed, handle.spec, decision)
             match decision, state:
                 case Observe(), _:
@@ -212,6 +213,16 @@ class HeldObject:
                 case (InSync() | ReportDrift()) as result, Observation() as observed:
                     return await self._finish(inputs, result, observed)
         raise ReconcileError(Reason.RECONCILE_ERROR, f"{client.target} keeps changing during the reconcile")
+
+    async def _decide_with_dependents(self, inputs: ReconcileInput, state: ObservedState | None) -> Decision:
+        """Decide. If a pending change can harm other objects, look them up and decide again."""
+        decision = await _decide(inputs, state)
+        if not inputs.kind.harms or isinstance(decision, InSync) or not isinstance(state, Observation):
+            return decision
+        if harms := await without_blocking(partial(find_harms, inputs, state), inputs.spec, state):
+            found = await list_dependents(self.ctx.deps, self.managed, self.client, harms)
+            return await _decide(replace(inputs, dependents=found), state)
+        return decision
 
     async def _recreate(
         self, inputs: ReconcileInput, observed: Observation, all_fields: frozenset[str]

@@ -39,6 +39,8 @@ from freehold_devstack.snowflake.statements.functions import ScalarFunction, reg
 _PAUSED = "PIPE_EXECUTION_PAUSED"
 _TRANSFERRED = "TRANSFERRED"
 """Property that is true from an ownership transfer until SYSTEM$PIPE_FORCE_RESUME."""
+_STAGE_URL = "STAGE URL"
+"""Property with the URL that the stage had when the pipe was created."""
 _STOPPED_STATES = {"TABLE": "STOPPED_MISSING_TABLE", "STAGE": "STOPPED_STAGE_DROPPED"}
 """Execution states, by the property that holds the ID of the dropped object."""
 
@@ -75,7 +77,7 @@ def _resolve_definition(context: Context, definition: str) -> PropertyValues:
         return {"TABLE": table.id}
     stage = context.resolve(context.types["STAGE"], name, "CREATE")
     context.require("USAGE" if stage.properties.get("URL") else "READ", stage)
-    return {"TABLE": table.id, "STAGE": stage.id}
+    return {"TABLE": table.id, "STAGE": stage.id, _STAGE_URL: stage.properties.get("URL")}
 
 
 def _is_paused(context: Context, pipe: CatalogObject) -> bool:
@@ -125,9 +127,19 @@ def _dropped_dependency(context: Context, pipe: CatalogObject) -> str | None:
     return None
 
 
+def _stopped(context: Context, pipe: CatalogObject) -> tuple[str, str] | None:
+    """Return the execution state of a stopped pipe and the reason, or None."""
+    if kind := _dropped_dependency(context, pipe):
+        return _STOPPED_STATES[kind], f"The {kind.lower()} of the pipe was dropped."
+    stage = pipe.properties.get("STAGE")
+    if isinstance(stage, int) and context.catalog[stage].properties.get("URL") != pipe.properties.get(_STAGE_URL):
+        return "STOPPED_STAGE_ALTERED", "The location of the stage of the pipe was altered."
+    return None
+
+
 def _invalid_reason(context: Context, pipe: CatalogObject) -> Scalar:
-    kind = _dropped_dependency(context, pipe)
-    return kind and f"The {kind.lower()} of the pipe was dropped."
+    stopped = _stopped(context, pipe)
+    return stopped[1] if stopped else None
 
 
 def _resolve_argument(context: Context, name: Cell, privilege: str) -> CatalogObject:
@@ -139,8 +151,8 @@ def _resolve_argument(context: Context, name: Cell, privilege: str) -> CatalogOb
 def _status(context: Context, arguments: Sequence[Cell]) -> Cell:
     """SYSTEM$PIPE_STATUS."""
     pipe = _resolve_argument(context, arguments[0], "MONITOR")
-    dropped = _dropped_dependency(context, pipe)
-    state = "PAUSED" if _is_paused(context, pipe) else _STOPPED_STATES[dropped] if dropped else "RUNNING"
+    stopped = _stopped(context, pipe)
+    state = "PAUSED" if _is_paused(context, pipe) else stopped[0] if stopped else "RUNNING"
     return json.dumps({"executionState": state, "pendingFileCount": 0}, separators=(",", ":"))
 
 

@@ -12,6 +12,7 @@ from freehold.api.resource import Domain
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
     CONTAINER_RULES,
@@ -174,6 +175,7 @@ DATABASE = ObjectKind(
     domain=Domain.ACCOUNT,
     type=ObjectType("DATABASE", Scope.ACCOUNT),
     holds_data=True,
+    harms=harms.CONTAINER,
     short_names=("db",),
     privileges=CONTAINER_PRIVILEGES,
     queries=REPLICATION_QUERIES,

@@ -10,6 +10,7 @@ from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common.inherited_parameters import (
     CONTAINER_PRIVILEGES,
     CONTAINER_RULES,
@@ -72,6 +73,7 @@ SCHEMA = ObjectKind(
     domain=Domain.SCHEMA,
     type=ObjectType("SCHEMA", Scope.DATABASE),
     holds_data=True,
+    harms=harms.CONTAINER,
     privileges=CONTAINER_PRIVILEGES,
     show=ShowOptions(history=True, parameters=True),
     alter=AlterOptions(create_or_alter=True),

@@ -21,6 +21,7 @@ from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
 from freehold.base.identifiers import quote, split_exact, split_in_schema, unquote
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.iceberg import _columns
 from freehold.snowflake.kinds.iceberg._columns import IcebergColumn
@@ -408,6 +409,7 @@ ICEBERG_TABLE = ObjectKind(
     type=ObjectType("ICEBERG TABLE", Scope.SCHEMA, namespace="TABLE"),
     reservations=TABLE.reservations,
     holds_data=True,
+    harms=harms.TABLE,
     privileges={"MODIFY LOG EVENT LEVEL": "logEventLevel"},
     queries=(
         Query(

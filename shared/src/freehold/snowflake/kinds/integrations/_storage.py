@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 
 from freehold.api.access import Operation
 from freehold.api.resource import Rule
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common.integrations import (
     IntegrationKind,
     IntegrationSpec,
@@ -80,7 +81,8 @@ def storage_integration(
         operation=Operation.MANAGE_EXTERNAL_ACCESS,
         type=integration_type("STORAGE"),
         orphan_by_default=True,
-        recreation_cost="its stages stop working until their storage integration is set again",
+        harms=harms.STORAGE_INTEGRATION,
+        recreation_cost="its grants are lost, and the cloud provider may have to trust it again",
         short_names=(short_name,),
         status=StatusOptions(outputs=outputs),
         create=CreateOptions(after_name=f"TYPE = EXTERNAL_STAGE{fixed_provider}"),

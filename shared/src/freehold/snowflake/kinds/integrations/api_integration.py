@@ -17,6 +17,7 @@ from freehold.api.model import Model
 from freehold.api.resource import at_most_one, only_when, required_exactly_when, with_cel_rules
 from freehold.api.text import Names, Text
 from freehold.base.identifiers import split_exact, split_in_schema
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.common.allowed_secrets import (
     AllowedSecretsCodec,
@@ -222,7 +223,8 @@ API_INTEGRATION = IntegrationKind(
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("API"),
     orphan_by_default=True,
-    recreation_cost="its external functions and Git repositories stop working, and it gets a new AWS external ID",
+    harms=harms.API_INTEGRATION,
+    recreation_cost="its external functions stop working, and it gets a new AWS external ID",
     short_names=("apii",),
     write_only={"apiUserAuthentication.clientSecret": (_client_secret_version, None)},
     status=StatusOptions(

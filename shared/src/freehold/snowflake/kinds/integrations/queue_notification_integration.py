@@ -13,6 +13,7 @@ from freehold.api.access import Operation
 from freehold.api.resource import Rule, required_exactly_when
 from freehold.api.text import Text
 from freehold.base import sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.common.integrations import (
     IntegrationKind,
@@ -107,6 +108,7 @@ QUEUE_NOTIFICATION_INTEGRATION = IntegrationKind(
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
     orphan_by_default=True,
+    harms=harms.QUEUE_INTEGRATION,
     recreation_cost="the pipes, stages and tasks that use it no longer receive or send notifications",
     short_names=("qni",),
     status=StatusOptions(

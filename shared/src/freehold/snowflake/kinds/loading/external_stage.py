@@ -12,6 +12,7 @@ from freehold.api.common import Name, Reference, SecretKeyReference
 from freehold.api.model import Model
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one, only_when, with_cel_rules
 from freehold.api.text import Names, Text
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import arns
 from freehold.snowflake.kinds.common.references import StorageIntegrationReference
 from freehold.snowflake.kinds.loading._stages import (
@@ -229,6 +230,7 @@ EXTERNAL_STAGE = ObjectKind(
     type=STAGE,
     # Dropping an external stage does not delete its files.
     holds_data=False,
+    harms=harms.EXTERNAL_STAGE,
     orphan_by_default=True,
     short_names=("xstg",),
     queries=(DESCRIBE,),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from freehold.api.resource import Domain
 from freehold.api.text import Text
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.loading._format_options import (
     FORMAT_RULES,
     FormatOptions,
@@ -40,6 +41,7 @@ FILE_FORMAT = ObjectKind(
     domain=Domain.SCHEMA,
     type=ObjectType("FILE FORMAT", Scope.SCHEMA),
     holds_data=False,
+    harms=harms.FILE_FORMAT,
     short_names=("ff",),
     show=ShowOptions(paginated=False),
     alter=AlterOptions(separator=" ", create_or_alter=True, rewrite=_order_parse_header),

@@ -12,6 +12,7 @@ from freehold.api.resource import Domain, with_cel_rules
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.loading._stages import (
     STAGE,
     Directory,
@@ -100,6 +101,7 @@ INTERNAL_STAGE = ObjectKind(
     domain=Domain.SCHEMA,
     type=STAGE,
     holds_data=True,
+    harms=harms.INTERNAL_STAGE,
     short_names=("istg",),
     queries=(DESCRIBE,),
     show=ShowOptions(paginated=False),

@@ -21,6 +21,7 @@ from freehold.api.text import SqlText, Text
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, repeated
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common.argument_names import (
     declared_arguments,
     described_arguments,
@@ -515,6 +516,7 @@ def routine_kind(
         domain=Domain.SCHEMA,
         type=FUNCTION_TYPE if is_function else ObjectType("PROCEDURE", Scope.SCHEMA),
         holds_data=False,
+        harms=harms.FUNCTION if is_function else (),
         recreation_cost=language.recreation_cost,
         short_names=(short_name,),
         signature=lambda found: [each.type for each in found.arguments or ()],

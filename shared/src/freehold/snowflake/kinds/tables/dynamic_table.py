@@ -18,6 +18,7 @@ from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse, StorageLifecyclePolicyUse
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, LogLevel, default_collation
@@ -313,8 +314,8 @@ DYNAMIC_TABLE = ObjectKind(
     type=ObjectType("DYNAMIC TABLE", Scope.SCHEMA, namespace="TABLE"),
     reservations=column_policies.RESERVATIONS,
     holds_data=True,
-    recreation_cost="it and its downstream tables are refreshed in full, which uses credits, and its frozen rows and "
-    "the offsets of its streams are lost",
+    harms=harms.DYNAMIC_TABLE,
+    recreation_cost="it is refreshed in full, which uses credits, and its frozen rows are lost",
     statement_timeout=timedelta(minutes=5),
     privileges={"MODIFY LOG LEVEL": "logLevel"},
     queries=(Query(table_columns.DETAIL, Target.describe), column_policies.QUERY, special_tables.TABLE_ROW),

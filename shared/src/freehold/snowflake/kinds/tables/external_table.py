@@ -20,6 +20,7 @@ from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact, split_in_schema
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import arns, column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
 from freehold.snowflake.kinds.common.handlers import StagePath, format_stage_path, parse_stage_path
@@ -419,8 +420,8 @@ EXTERNAL_TABLE = ObjectKind(
     type=ObjectType("EXTERNAL TABLE", Scope.SCHEMA, namespace="TABLE"),
     reservations=(column_policies.ROW_ACCESS_RESERVATION,),
     holds_data=True,
-    recreation_cost="its files are listed again, and its user-specified partitions and the offsets of its "
-    "streams are lost",
+    harms=harms.EXTERNAL_TABLE,
+    recreation_cost="its files are listed again, and its user-specified partitions are lost",
     statement_timeout=timedelta(minutes=5),
     queries=(Query(table_columns.DETAIL, Target.describe, table_columns.LISTING), column_policies.QUERY),
     write_only={

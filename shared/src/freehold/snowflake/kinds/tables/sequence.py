@@ -52,6 +52,7 @@ SEQUENCE = ObjectKind(
     domain=Domain.SCHEMA,
     type=ObjectType("SEQUENCE", Scope.SCHEMA),
     holds_data=True,
+    recreation_cost="its numbers start again, and the column defaults that use it stop working",
     short_names=("seq",),
     write_only={"start": (lambda spec: 1 if spec.start is None else spec.start, 1)},
     show=ShowOptions(paginated=False),

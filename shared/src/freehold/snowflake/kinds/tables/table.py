@@ -13,6 +13,7 @@ from freehold.api.common import PartName
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import SqlText, Text
 from freehold.base.identifiers import unquote
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import (
     AggregationPolicyUse,
@@ -247,6 +248,7 @@ TABLE = ObjectKind(
     type=ObjectType("TABLE", Scope.SCHEMA),
     reservations=(*column_policies.RESERVATIONS, _constraints.RESERVATION),
     holds_data=True,
+    harms=harms.TABLE,
     short_names=("tbl",),
     queries=(
         Query(table_columns.DETAIL, table_columns.columns_query, table_columns.LISTING),

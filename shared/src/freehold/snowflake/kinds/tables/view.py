@@ -9,6 +9,7 @@ from itertools import pairwise
 from freehold.api.resource import Domain, only_when
 from freehold.api.text import SqlText, Text
 from freehold.base.identifiers import unquote
+from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, JoinPolicyUse, RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns
@@ -158,6 +159,7 @@ VIEW = ObjectKind(
     type=ObjectType("VIEW", Scope.SCHEMA, namespace="TABLE"),
     reservations=column_policies.RESERVATIONS,
     holds_data=False,
+    harms=harms.VIEW,
     privileges={"EXECUTE DATA METRIC FUNCTION": "dataMetricFunctions"},
     queries=(
         _DESCRIBE,

@@ -18,11 +18,12 @@ from freehold.snowflake.client.errors import OutcomeUnknown
 from freehold.snowflake.client.session import parse_session_info
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.planner import role_script
+from freehold.snowflake.planner import hashes, role_script
 from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold_cli.plan.output import PlanAction
 from freehold_cli.plan.renames import SQL_BODIES_WARNING
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
+from tests.harness.claim_records import issue_token
 from tests.harness.fakes import emulated_account
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import ACCOUNT, SETTINGS, FakeConnector
@@ -187,6 +188,15 @@ def renamed_specs(estate: Estate, name: str) -> dict[Key, dict[str, Any]]:
     }
 
 
+def confirm_renames(estate: Estate, manifests: dict[Key, dict[str, Any]]) -> None:
+    """Set the token for the new name on each resource whose rename can harm dependents."""
+    for key, spec in manifests.items():
+        kind = KINDS[key.kind]
+        if any(each.rename for each in kind.harms):
+            needed = hashes.change_hashes(kind, kind.spec.model_validate(spec), ["name"])
+            estate.confirm(key, issue_token(estate.kube, estate.stored(key), needed))
+
+
 def without_text_updates(sent: Sequence[str]) -> list[str]:
     """Omit the updates of names that are stored as text: warehouses, and a stage's format."""
     update = (
@@ -199,6 +209,7 @@ def without_text_updates(sent: Sequence[str]) -> list[str]:
 async def test_every_sample_is_renamed_as_planned() -> None:
     estate = await sample_estate()
     claims, manifests = len(estate.claims), renamed_specs(estate, "{}_2")
+    confirm_renames(estate, manifests)
     changes = [each for each in await estate.plan(manifests) if each.action is not PlanAction.NONE]
     assert [
         (each.resource, each.reason, each.statements) for each in changes if each.action is not PlanAction.RENAME
@@ -299,7 +310,9 @@ async def test_lifecycle_with_names_that_need_quotes(estate: Estate, quoted: boo
         estate.edit(key, comment="changed")
     assert (len(await estate.settle()) >= len(changed), estate.errors) == (True, {})
 
-    for key, spec in renamed_specs(estate, "{}_2").items():
+    manifests = renamed_specs(estate, "{}_2")
+    confirm_renames(estate, manifests)
+    for key, spec in manifests.items():
         estate.edit(key, **spec)
     sent = without_text_updates(await estate.settle())
     assert ([each for each in sent if " RENAME " not in each], estate.errors) == ([], {})

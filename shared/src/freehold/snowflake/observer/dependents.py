@@ -1,0 +1,46 @@
+"""The search for the objects that a change would harm. It finds only those that the role can see."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+
+from freehold.base.identifiers import qualified_as_needed
+from freehold.base.large_inputs import without_blocking
+from freehold.base.text import format_names
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.model.harms import Dependents, FoundDependents, Harm
+from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.observer.preflight import run_listings
+from freehold.snowflake.planner.grants.undeclared import MayName
+
+
+async def find_dependents(observer: Observer, harms: Iterable[Harm], may_name: MayName) -> FoundDependents:
+    """Return the dependents of the observer's object. A listing that fails or is cut counts as having some.
+
+    Raises:
+        SnowflakeError: A listing failed, and a retry may succeed.
+    """
+    types = list(dict.fromkeys(each.dependents for each in harms))
+    found = {}
+    for each, rows in zip(types, await run_listings(observer, [each.listing for each in types]), strict=True):
+        if isinstance(rows, SnowflakeError):
+            found[each] = f"if it has any; {each.listing.query} failed with error {rows.number}"
+        elif names := await without_blocking(partial(_format_names, each, rows, observer.target, may_name), rows):
+            found[each] = names
+    return found
+
+
+def _format_names(dependents: Dependents, rows: Sequence[Row], target: Target, may_name: MayName) -> str:
+    matching = (row for row in rows if dependents.depends_on(row, target))
+    names = sorted(tuple(str(row.get(each)) for each in ("database_name", "schema_name", "name")) for row in matching)
+    shown = [qualified_as_needed(each) for each in names if may_name(dependents.type, each)]
+    parts = [format_names(shown)] if shown else []
+    if hidden := len(names) - len(shown):
+        parts.append(f"{hidden:,} that this namespace may not name")
+    if len(rows) == SHOW_ROW_LIMIT:
+        parts.append(f"any beyond the {SHOW_ROW_LIMIT:,} that SHOW lists")
+    return ", and ".join(parts)

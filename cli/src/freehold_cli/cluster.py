@@ -29,7 +29,7 @@ def run_in_cluster(
     operation: Callable[[KubeClient], Coroutine[Any, Any, T]],
     context: str | None,
     *,
-    reraise: type[ApiError] | tuple[()] = (),
+    reraise: type[Exception] | tuple[()] = (),
     exit_code: int = console.EXIT_USAGE,
 ) -> T:
     """Run `operation` in a kubeconfig context. Print any error other than `reraise` and exit with `exit_code`."""

@@ -10,7 +10,7 @@ from typing import Any
 
 from freehold.admission.claim import claimed_identities
 from freehold.admission.identity import awaits_rename
-from freehold.admission.result import Finding, Severity
+from freehold.admission.result import Finding, Severity, warning
 from freehold.admission.subject import Policy, SnowflakeSubject, Subject, needs_admission, only_pauses
 from freehold.admission.validate import AnySubject, admit, reference_error, spec_error
 from freehold.api.reasons import Reason
@@ -146,6 +146,26 @@ async def explain_change(
         return tuple(dict.fromkeys([each async for each in _explain(store, subject, stored)]))
     except ValueError as error:
         return tuple(AdmissionFinding(CheckResult.DENIED, each) for each in error_messages(error))
+
+
+async def admit_change(
+    store: ClaimStore, kind: DeclaredKind, resource: Object, stored: Object | None, configs: Iterable[Object]
+) -> list[Finding]:
+    """Return the webhook's findings for replacing `stored` with a valid `resource`, and acquire its claims in `store`.
+
+    The change is denied if the last finding blocks. A spec that the webhook does not check gets only its warnings.
+    """
+    policy = replace(ANY_INSTALLATION, registries=lambda: declarations(configs, None))
+    subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, policy)
+    request = subject.replacing(stored)
+    findings = await admit(request, store, dry_run=False)
+    if request.old and resource.generation == request.old.resource.generation:
+        return [each for each in findings if not each.blocks]
+    if request.old and only_pauses(_with_defaults(request), _with_defaults(request.old)):
+        return []
+    if message := await _privileged_role_denial(subject):
+        findings.insert(0, warning(f"denied unless the installation allows the role: {message}"))
+    return findings
 
 
 async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None) -> AsyncIterator[AdmissionFinding]:

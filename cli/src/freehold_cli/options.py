@@ -223,6 +223,23 @@ class PlanOptions:
             "--selector", "-l", help="Label selector for --prune. Without --namespace, it covers all namespaces."
         ),
     ] = None
+    base: Annotated[
+        list[Path] | None,
+        typer.Option(
+            metavar="<path>",
+            help="Manifests of the target branch. What only they have is deleted. Without a cluster, they count as "
+            "applied. Can be repeated.",
+        ),
+    ] = None
+    connection: Annotated[
+        str | None,
+        typer.Option(
+            "--connection",
+            "-c",
+            help="Read the account with this connection of Snowflake's connections.toml. Without a kubeconfig, the "
+            "default connection is used.",
+        ),
+    ] = None
     offline: Annotated[
         bool,
         typer.Option(

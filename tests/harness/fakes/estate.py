@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import itertools
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from copy import deepcopy
 from typing import Any, TypeVar
@@ -11,16 +11,25 @@ from typing import Any, TypeVar
 import pytest
 
 from freehold.claims.model import ClaimSpec
+from freehold.kube.client import KubeClient
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.plan import session
+from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.output import PlanEntry
+from freehold_cli.plan.session import PlanRequest
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 _MAX_ROUNDS = 12
+
+
+async def plan_entries(kube: KubeClient, manifests: Sequence[Mapping[str, Any]], **options: Any) -> list[PlanEntry]:
+    """Return the Snowflake entries of `freehold plan`. `options` are the fields of `PlanRequest`."""
+    request = PlanRequest(manifests, options.pop("policy", LoginPolicy(SNOWFLAKE_HOSTS)), **options)
+    return list((await session.plan_snowflake(PlanApi(kube), request)).entries)
 
 
 class _AfterWrite(CrashPoint):
@@ -103,11 +112,10 @@ class Estate(ReconcilerRig):
             for key, spec in specs.items()
         ]
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(session, "SnowflakeClient", lambda _: self.client())
+            patch.setattr(session, "SnowflakeClient", lambda *_, **__: self.client())
             patch.setenv("SNOWFLAKE_USER", "READER")
             patch.setenv("SNOWFLAKE_PASSWORD", "password")
-            policy = LoginPolicy(SNOWFLAKE_HOSTS)
-            return list(await session.plan_snowflake(self.kube, manifests, policy, prune=prune, selector=None))
+            return await plan_entries(self.kube, manifests, prune=prune)
 
     def _has_conditions(self, key: Key) -> bool:
         return "conditions" in self.stored(key).get("status", {})

@@ -22,6 +22,7 @@ from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
+from freehold.snowflake.client.effects import Effect
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -31,10 +32,12 @@ from freehold.snowflake.model.observation import Depth, Observation, Parameter, 
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
-from freehold_cli.verify.standalone import FixedConnector, ListRecorder, StaticSecrets, standalone_dependencies
+from freehold_cli.standalone import standalone_dependencies
+from freehold_cli.verify.standalone import FixedConnector, ListRecorder, StaticSecrets
 from freehold_controllers.common.claim_gc import ClaimCollector
 from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
 from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
@@ -205,6 +208,7 @@ class MemorySnowflake(SnowflakeClient):
         *,
         timeout: timedelta | None = None,  # noqa: ARG002  # overridden signature
         precondition: Callable[[], None] = lambda: None,
+        effect: Effect | None = None,  # noqa: ARG002  # overridden signature
     ) -> StatementResult:
         precondition()
         self.crash_point.before()
@@ -372,7 +376,7 @@ class ReconcilerEnv:
             secrets=self.secrets,
         )
         self.claim_index, self.reflectors = dependencies.claim_index, dependencies.reflectors
-        return ManagedReconciler(dependencies)
+        return build_reconciler(dependencies)
 
     async def settle(self) -> None:
         """Reconcile until done, with a new reconciler after each crash."""

@@ -24,9 +24,9 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake import current_claims
+from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.external import InFlightStatements
-from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.statements.functions import FUNCTIONS
@@ -154,7 +154,7 @@ class ReconcilerRig:
                     dependencies.unready.on_change(None, resource)
             for each in self.cached_claims or self.claims:
                 dependencies.claim_index.on_change(None, each)
-            reconcile = ManagedReconciler(
+            reconcile = build_reconciler(
                 replace(dependencies, in_flight=self._in_flight, reflectors={**dependencies.reflectors, **caches})
             )
 

@@ -28,8 +28,6 @@ from freehold.snowflake.observer.grant_listings import GrantListings, GrantReade
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
-from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
 from freehold_cli.importers.reader import AccountReader
@@ -51,6 +49,7 @@ from tests.harness.fakes.emulated_account import (
     InterceptedClient,
     SqlConnection,
 )
+from tests.harness.fakes.estate import plan_entries
 from tests.harness.fakes.reconciler import (
     ACCOUNT,
     SETTINGS,
@@ -208,14 +207,13 @@ class PropertyEnvironment:
         before = len(self.written), len(self._kube.writes)
         client = InterceptedClient(self.accounts, self._execute, monotonic)
         with (
-            patch.object(session, "SnowflakeClient", lambda _: client),
+            patch.object(session, "SnowflakeClient", lambda *_, **__: client),
             patch.dict(os.environ, SNOWFLAKE_USER="U", SNOWFLAKE_TOKEN="token"),
             redirect_stderr(io.StringIO()),
         ):
-            entries = await session.plan_snowflake(
+            entries = await plan_entries(
                 self._kube,
                 manifests,
-                LoginPolicy(SNOWFLAKE_HOSTS),
                 prune=bool(prune_selector),
                 selector=prune_selector,
                 namespace=NAMESPACE,

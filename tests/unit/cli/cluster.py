@@ -32,7 +32,7 @@ class CliCluster:
 
     def run(self, *arguments: str, stdin: str | None = None) -> Result:
         """Run `freehold` with the given arguments and standard input."""
-        return RUNNER.invoke(app, arguments, input=stdin)
+        return RUNNER.invoke(app, arguments, input=stdin, catch_exceptions=False)
 
     def json(self, *arguments: str) -> Any:
         """Run a command with --output=json and return the parsed output."""

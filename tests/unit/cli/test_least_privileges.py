@@ -12,10 +12,9 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.planner.role_options import AbsenceProof
-from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
-from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.plan import session
 from freehold_cli.plan.output import PlanAction, PlanEntry
+from tests.harness.fakes.estate import plan_entries
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.paths import ROOT
 from tests.harness.sample_manifests import GATEWAY_INTEGRATION, create_sample_roles, grantable_kinds, load_sample
@@ -91,7 +90,7 @@ async def rig(monkeypatch: pytest.MonkeyPatch) -> ReconcilerRig:
     """An account with all samples, for planning. Any write fails the test."""
     rig = account(AbsenceProof.RESOLVE_ALL)
     await apply_samples(rig)
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: rig.client())
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: rig.client())
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
     monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
     rig.before_write = pytest.fail
@@ -112,9 +111,7 @@ async def test_read_only_role_plans_same_changes_as_freehold_role(
     ]
 
     async def plan() -> dict[str, PlanEntry]:
-        entries = await session.plan_snowflake(
-            rig.kube, manifests, LoginPolicy(SNOWFLAKE_HOSTS), prune=False, selector=None
-        )
+        entries = await plan_entries(rig.kube, manifests)
         return {each.resource.kind: each for each in entries}
 
     own = await plan()
@@ -138,9 +135,7 @@ async def test_plan_lists_grants_on_all_objects_and_all_drop_statements(rig: Rec
     on = {"all": {"objectTypePlural": "TABLES", "inDatabase": "SALES"}}
     spec = {"accountRole": "ANALYST", "privileges": ["TRUNCATE"], "onSchemaObject": on}
     manifest = {"kind": "GrantPrivilegesToAccountRole", "metadata": {"name": "all", "namespace": "n"}, "spec": spec}
-    entries = await session.plan_snowflake(
-        rig.kube, [manifest], LoginPolicy(SNOWFLAKE_HOSTS), prune=True, selector=None
-    )
+    entries = await plan_entries(rig.kube, [manifest], prune=True)
     statements = {each.statements for each in entries}
     assert any('GRANT TRUNCATE ON TABLE "SALES"."RAW"."ORDERS" TO ROLE "ANALYST"' in each for each in statements)
     assert ('ALTER TASK "SALES"."RAW"."NIGHTLY_LOAD" SUSPEND', 'DROP TASK "SALES"."RAW"."NIGHTLY_LOAD"') in statements
@@ -165,8 +160,6 @@ async def test_plan_of_an_unchanged_grant_on_all_objects_is_empty(
         rig.sql(f"CREATE {each}", "R")
     assert await rig.reconcile(rig.apply(kind, "all", spec))
     manifest = {"kind": kind, "metadata": {"name": "all", "namespace": "n"}, "spec": spec}
-    entries = await session.plan_snowflake(
-        rig.kube, [manifest], LoginPolicy(SNOWFLAKE_HOSTS), prune=False, selector=None
-    )
+    entries = await plan_entries(rig.kube, [manifest])
     assert {(each.action, each.statements) for each in entries} == {(PlanAction.NONE, ())}
     assert not [note for each in entries for note in each.notes if "will be removed" in note]

@@ -57,12 +57,13 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
             tag = QueryTag(config.kind, config.namespace, config.name, config.uid)
             is_shared = bool(sharings[name].tenants)
             try:
-                login = await logins.resolve(Provider.from_object(config), None)
-                for role, used in (await _specs_by_role(installation, kinds, config, login.role)).items():
-                    held = {each async for each in snowflake.account_privileges(login.settings, tag, role)}
+                verified = Provider.from_object(config)
+                settings = await logins.resolve(verified)
+                for role, used in (await _specs_by_role(installation, kinds, config, verified.role or "")).items():
+                    held = {each async for each in snowflake.account_privileges(settings, tag, role)}
                     for finding in evaluate_role(name, role, held, kinds, used, is_shared=is_shared):
                         yield finding
-                query, owned = partial(snowflake.query, login.settings, tag=tag), _owned_roles(claims, config)
+                query, owned = partial(snowflake.query, settings, tag=tag), _owned_roles(claims, config)
                 async for finding in check_tenant_roles(query, sharings[name], list(sharings.values()), owned):
                     yield finding
             except (ConfigurationError, SnowflakeError) as error:

@@ -18,7 +18,7 @@ from freehold_cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold_cli.doctor.installation import Installation
 from freehold_cli.doctor.resources import not_ready_reason
 from freehold_cli.login.provider import USER_VARIABLE, LoginResolver
-from freehold_cli.plan.registry import open_registry
+from freehold_cli.login.registry import open_registry
 
 _SCRIPT_REMEDY = "run the script of `freehold role-script --registry DATABASE.SCHEMA --user USER`"
 

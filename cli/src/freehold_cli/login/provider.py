@@ -3,21 +3,18 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from freehold.api.common import SecretKeyReference
 from freehold.catalog.resolve import Provider
 from freehold.kube.errors import ApiError
 from freehold.kube.getter import ResourceGetter
-from freehold.kube.objects import SECRETS, Object
-from freehold.snowflake.client.credentials import KeyPair
+from freehold.kube.objects import SECRETS
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
-from freehold.snowflake.model.capabilities import CurrentLogin
-from freehold.snowflake.observer.lockout import account_logins
 from freehold.snowflake.provider.authentication import Credentials, secret_name
-from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
+from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import LoginPolicy
 
 USER_VARIABLE, ROLE_VARIABLE = "SNOWFLAKE_USER", "SNOWFLAKE_ROLE"
@@ -31,67 +28,25 @@ _CREDENTIAL_VARIABLES = {
 
 
 @dataclass(frozen=True, slots=True)
-class PlanLogin:
-    """Connection settings for planning, and the identity that the controllers would use.
-
-    Attributes:
-        role: Role that would own created objects.
-        user: Exact name of the ProviderConfig's user. Empty before its first login.
-        fingerprint: Fingerprint of that user's key. None without a key pair, and empty if unknown.
-        logins: The logins of the account's verified ProviderConfigs.
-    """
-
-    settings: ConnectionSettings
-    role: str
-    user: str
-    fingerprint: str | None
-    logins: tuple[CurrentLogin, ...] = ()
-
-    @property
-    def users(self) -> set[str]:
-        """Exact names of the users that the controllers log in as."""
-        return {self.user, *(each.user for each in self.logins)}
-
-
-@dataclass(frozen=True, slots=True)
 class LoginResolver:
-    """Builds the logins for a plan. Variables in `environment` may override the user of the ProviderConfig.
-
-    `configs` are the other ProviderConfigs. A change must not break those of the resource's namespace, of its
-    ProviderConfig's namespace and of the platform namespaces.
-    """
+    """Builds the logins of ProviderConfigs. Variables in `environment` may override their user and role."""
 
     get: ResourceGetter
     policy: LoginPolicy
     environment: Mapping[str, str] = field(repr=False)
-    configs: Sequence[Object] = ()
 
-    async def resolve(self, provider: Provider, use_role: str | None, resource_namespace: str = "") -> PlanLogin:
-        """Return the login for a verified ProviderConfig and a useRole. Raise ConfigurationError if none is usable."""
-        namespace, name = provider.namespace, provider.name
-        config = await self.get(PROVIDER_CONFIG.path, namespace, name)
-        status = config.status if config else {}
-        owner_role = use_role or provider.spec.role or str(status.get("role") or "")
+    async def resolve(self, provider: Provider) -> ConnectionSettings:
+        """Return the settings for a ProviderConfig. Raise ConfigurationError if no login is usable."""
         spec, secret = await self.spec_and_secret(provider)
         settings = build_connection_settings(
             spec,
-            namespace=namespace,
-            name=name,
+            namespace=provider.namespace,
+            name=provider.name,
             secret=secret,
             policy=self.policy,
             account_key=provider.account.key if provider.account else None,
         )
-        credential = settings.credential
-        fingerprint = credential.fingerprint if isinstance(credential, KeyPair) else None
-        protected = (namespace, resource_namespace)
-        others = [each for each in self.configs if each.namespace in protected or each.status.get("platform")]
-        return PlanLogin(
-            settings.with_role(self.environment.get(ROLE_VARIABLE) or owner_role or None),
-            owner_role,
-            str(status.get("user") or ""),
-            "" if USER_VARIABLE in self.environment else fingerprint,
-            logins=account_logins(filter(None, [config, *others]), provider.account.key) if provider.account else (),
-        )
+        return settings.with_role(self.environment.get(ROLE_VARIABLE) or provider.role or None)
 
     async def read_secret(self, namespace: str, name: str) -> Mapping[str, bytes] | None:
         """Return the decoded data of a Secret, or None if it is missing. Raise ConfigurationError if unreadable."""

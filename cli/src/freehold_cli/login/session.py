@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import base64
 import os
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -105,14 +105,17 @@ async def open_login(
         if provider is None:
             # Each login of a person may open a browser or ask for a second factor.
             await client.keep_session(settings)
-        configured = strictest_limits(
-            [provider.spec.rate_limit if provider else None, RateLimitSettings(per_account=RATE_LIMIT)]
-        )
-        limiter.set_limits(session.key, RateLimits(per_account=configured.per_account))
+        limiter.set_limits(session.key, rate_limits([provider] if provider else []))
         reader = AccountReader(client, replace(settings, account_key=session.key), session)
         # Without a namespace in providerRef, the manifests are in that of the ProviderConfig.
         shared_with = resource_namespace if own_namespace else None
         yield _with_provider_details(Login(reader, provider, cluster), config, options, shared_with)
+
+
+def rate_limits(providers: Iterable[Provider]) -> RateLimits:
+    """Return the limits of a command in one account: its own, or lower ones that its ProviderConfigs set."""
+    configured = [*(each.spec.rate_limit for each in providers), RateLimitSettings(per_account=RATE_LIMIT)]
+    return RateLimits(per_account=strictest_limits(configured).per_account)
 
 
 def _with_provider_details(login: Login, config: Object | None, options: LoginOptions, namespace: str | None) -> Login:
@@ -177,12 +180,12 @@ async def _provider_settings(
         raise ConfigurationError(f"ProviderConfig {config.name}: {format_validation_error(error)}") from error
     policy = LoginPolicy.from_option(options.allowed_hosts)
     try:
-        return provider, (await LoginResolver(get, policy, os.environ).resolve(provider, None)).settings
+        return provider, await LoginResolver(get, policy, os.environ).resolve(provider)
     except SecretNotFound:
         if not (options.provider_file and provider.spec.user):
             raise
     environment = {USER_VARIABLE: provider.spec.user, **os.environ}
-    return provider, (await LoginResolver(get, policy, environment).resolve(provider, None)).settings
+    return provider, await LoginResolver(get, policy, environment).resolve(provider)
 
 
 def _read_provider_file(file: Path, name: str, namespace: str) -> tuple[Object, ResourceGetter]:

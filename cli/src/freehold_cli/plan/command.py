@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Generator, Mapping, Sequence
-from typing import Any, TypeVar
+from collections.abc import Collection, Mapping, Sequence
+from functools import partial
+from pathlib import Path
+from typing import Any
 
 import typer
 from pydantic import ValidationError
@@ -13,21 +15,14 @@ from freehold.admission.subject import SnowflakeSubject, Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
-from freehold.base.identity import Binding
-from freehold.base.sql import Sql
 from freehold.base.text import suggest
 from freehold.catalog.crd_rules import can_evaluate_cel
+from freehold.catalog.creation_script import creation_script
 from freehold.kube.environment import context_namespace
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
-from freehold.snowflake.model.references import find_references, with_resolved_names
+from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner import diff
-from freehold.snowflake.planner.grants.rule import parse_rule
-from freehold.snowflake.planner.grants.statements import offline_statements
-from freehold.snowflake.planner.simulate import plan_create
 from freehold_cli import console
 from freehold_cli.console import EXIT_FAILURE
 from freehold_cli.manifests import (
@@ -41,11 +36,9 @@ from freehold_cli.manifests import (
 from freehold_cli.options import PlanFormat, PlanOptions
 from freehold_cli.plan.manifests import check_manifest, deny
 from freehold_cli.plan.markdown import format_markdown
-from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement, print_text
+from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, format_statement, print_text
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 from freehold_cli.yaml_documents import ManifestError
-
-T = TypeVar("T")
 
 
 def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
@@ -62,12 +55,13 @@ def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
                 entries.append(PlanEntry(key, "", PlanAction.NONE))
                 continue
             _check_offline(Subject(kind, Object(dict(manifest)), spec), key.namespace, by_key)
-            statements, notes = _create_statements(kind, spec, manifest, valid)
+            statements, notes = creation_script(kind, spec, key.namespace, partial(_referenced_spec, valid))
         except (InvalidManifest, InvalidName, LookupError, ValidationError) as error:
             entries.append(deny(manifest, error_messages(error)))
             continue
         texts = tuple(each.for_review for each in statements)
-        entries.append(PlanEntry(key, "", PlanAction.CREATE, statements=texts, notes=notes))
+        warnings = (*annotation_warnings(kind.resource.path, Object(dict(manifest))), *notes)
+        entries.append(PlanEntry(key, "", PlanAction.CREATE, statements=texts, notes=warnings))
     return entries
 
 
@@ -103,52 +97,8 @@ def _suggest_reference(reference: ResourceRef, keys: Collection[tuple[str, str, 
     return f"; did you mean {elsewhere[0]}/{reference.name}?" if elsewhere else hint
 
 
-def _create_statements(
-    kind: Kind,
-    spec: SnowflakeSpec,
-    manifest: Mapping[str, Any],
-    manifests: Mapping[tuple[str, str, str], Mapping[str, Any]],
-) -> tuple[tuple[Sql, ...], tuple[str, ...]]:
-    """Return the statements that create the object of a manifest, and any warnings."""
-    namespace = manifest_namespace(manifest)
-    references = {
-        each.field: _resolve_offline(
-            KINDS[each.kind].resolve_name_parts(_referenced_spec(each, manifests), each.namespace, KINDS), manifests
-        )
-        for each in find_references(spec, namespace)
-    }
-    resolved_spec = with_resolved_names(spec, references)
-    statements: list[Sql] = []
-    warnings = [*annotation_warnings(kind.resource.path, Object(dict(manifest))), *diff.spec_warnings(kind, spec)]
-    names = _resolve_offline(kind.resolve_names(spec, namespace, KINDS), manifests)
-    if kind.is_grant_rule:
-        rules = [each for each in names if isinstance(each, Binding)]
-        if any(each.is_pattern and not each.only_later for rule in rules for each in parse_rule(rule)[1]):
-            warnings.append("a pattern also gets grants on the objects that it matches, which are not known offline")
-        grant_option = bool(manifest["spec"].get("withGrantOption"))
-        return tuple(offline_statements(rules, grant_option=grant_option)), tuple(warnings)
-    for name in names:
-        if scope := parse_bulk_transfer(name):
-            warnings.append(f"{name} is granted on each object separately; list the objects with {scope.query()}")
-            continue
-        statements += plan_create(kind, kind.target_for(name), resolved_spec)
-    return tuple(statements), tuple(warnings)
-
-
-def _resolve_offline(
-    resolution: Generator[ResourceRef, SnowflakeSpec, T], manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
-) -> T:
-    try:
-        reference = next(resolution)
-        while True:
-            reference = resolution.send(_referenced_spec(reference, manifests))
-    except StopIteration as done:
-        result: T = done.value
-        return result
-
-
 def _referenced_spec(
-    reference: ResourceRef, manifests: Mapping[tuple[str, str, str], Mapping[str, Any]]
+    manifests: Mapping[tuple[str, str, str], Mapping[str, Any]], reference: ResourceRef
 ) -> SnowflakeSpec:
     manifest = manifests.get((reference.kind, reference.namespace, reference.name))
     if manifest is None:
@@ -160,6 +110,7 @@ EXIT_CHANGES = 2
 """Exit code for a plan with changes, as in `terraform plan -detailed-exitcode`."""
 
 
+_KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold-cli[cel]'`"
 _PARTIAL_PRUNE = (
     "if all manifests of a namespace were removed, its deletions are not in this plan; "
@@ -173,15 +124,18 @@ def plan_manifests(options: PlanOptions) -> None:
         raise console.fail("no manifests given; use --filename or --kustomize")
     if (options.selector and not options.prune) or (options.prune and options.offline):
         raise console.fail("--selector requires --prune, which cannot be used with --offline")
+    if options.offline and (options.base or options.connection):
+        raise console.fail("--base and --connection cannot be used with --offline")
+    read = partial(
+        read_manifests,
+        recursive=options.recursive,
+        namespace=options.namespace or context_namespace(options.context),
+        enforce_namespace=bool(options.namespace),
+    )
     try:
-        manifests = read_manifests(
-            options.files or (),
-            options.kustomizations or (),
-            recursive=options.recursive,
-            namespace=options.namespace or context_namespace(options.context),
-            enforce_namespace=bool(options.namespace),
-            allow_empty=bool(options.selector or (options.prune and options.namespace)),
-        )
+        may_be_empty = bool(options.base or options.selector or (options.prune and options.namespace))
+        manifests = read(options.files or (), options.kustomizations or (), allow_empty=may_be_empty)
+        base = read(*_split_kustomizations(options.base), allow_empty=True) if options.base else None
     except ManifestError as error:
         raise console.fail_all(error.errors) from error
     warnings = [] if can_evaluate_cel() else [_NO_CEL]
@@ -189,13 +143,21 @@ def plan_manifests(options: PlanOptions) -> None:
         warnings.append(_PARTIAL_PRUNE)
     _warn_of_omissions(manifests, warnings, offline=options.offline)
     if options.offline:
-        entries = plan_offline(manifests)
+        plan = Plan(plan_offline(manifests))
     else:
         from freehold_cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no Kubernetes client.
 
-        entries = plan_online(manifests, options)
-    _print_plan(entries, warnings, options.output, offline=options.offline)
-    raise typer.Exit(_exit_code(entries, offline=options.offline))
+        plan = plan_online(manifests, base, options)
+    for each in plan.warnings:
+        console.warning(each)
+    _print_plan(plan.entries, [*warnings, *plan.warnings], options.output, offline=options.offline)
+    raise typer.Exit(_exit_code(plan.entries, offline=options.offline))
+
+
+def _split_kustomizations(paths: Sequence[Path]) -> tuple[list[Path], list[Path]]:
+    """Return the files and plain directories, and the directories that have a kustomization."""
+    built = [each for each in paths if any((each / name).is_file() for name in _KUSTOMIZATION_FILES)]
+    return [each for each in paths if each not in built], built
 
 
 def _exit_code(entries: Sequence[PlanEntry], *, offline: bool) -> int:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any
 
 from pydantic import ValidationError
@@ -42,27 +41,21 @@ def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> R
     return get_overlaid
 
 
-def overlay_built_ins(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, Any]]) -> ResourceGetter:
-    """Wrap `get` so that it returns Namespaces and Secrets as they would be after applying their manifests.
+def overlay_secrets(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, Any]]) -> ResourceGetter:
+    """Wrap `get` so that it returns Secrets as they would be after applying their manifests.
 
     A Secret has no UID if the stored one cannot be read.
     """
 
     async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
-        manifest = manifests.get(Key(path.kind, namespace, name))
+        manifest = manifests.get(Key(path.kind, namespace, name)) if path is SECRETS else None
         if manifest is None or is_encrypted(manifest):
             return await get(path, namespace, name)
         try:
             stored = await get(path, namespace, name) or Object({"metadata": {"uid": _NEW_UID}})
         except Forbidden:
-            if path is not SECRETS:
-                raise
             stored = Object({})
-        applied = apply_manifest(manifest, stored)
-        if path is SECRETS:
-            return Object({**applied.raw, "data": _secret_data(manifest)})
-        labels = {**stored.labels, **applied.labels, "kubernetes.io/metadata.name": name}
-        return Object({**applied.raw, "metadata": {**applied.metadata, "labels": labels}})
+        return Object({**apply_manifest(manifest, stored).raw, "data": _secret_data(manifest)})
 
     return get_overlaid
 
@@ -128,18 +121,6 @@ def plan_spec_change(resource: Object, stored: Object | None) -> PlanEntry:
         if before.get(name) != after.get(name)
     )
     return PlanEntry(resource.key, "", PlanAction.ALTER if differences else PlanAction.NONE, differences)
-
-
-def with_access_change(entry: PlanEntry, resource: Object, stored: Object | None) -> PlanEntry:
-    """Add a change of spec.access to an entry. It needs no statement, but decides who else may use the object."""
-    before, after = stored.spec.get("access") if stored else None, resource.spec.get("access")
-    if before == after or entry.action is PlanAction.DENY:
-        return entry
-    return replace(
-        entry,
-        action=PlanAction.ALTER if entry.action is PlanAction.NONE and stored else entry.action,
-        differences=(*entry.differences, ObjectFieldDiff("spec.access", before, after)),
-    )
 
 
 async def check_admission(

@@ -1,69 +1,99 @@
-"""The plan of manifests against a cluster and, for Snowflake kinds, its accounts."""
+"""The plan of manifests against a cluster, if there is one, and against the accounts of the Snowflake kinds."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+import asyncio
+import os
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from freehold.base.concurrency import run_concurrently
 from freehold.kube.client import KubeClient
-from freehold.kube.getter import live_getter
+from freehold.kube.configuration import ConfigException
+from freehold.kube.environment import has_cluster
 from freehold.kube.objects import Key, Object
-from freehold.kube.snapshot import ClusterSnapshot
+from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli import console
 from freehold_cli.cluster import run_in_cluster
 from freehold_cli.console import EXIT_FAILURE
-from freehold_cli.manifests import RESOURCES_BY_KIND, manifest_key
+from freehold_cli.login.connections import ConnectionNotFound, load_connection
+from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, manifest_key
 from freehold_cli.options import PlanOptions
-from freehold_cli.plan import postgres
+from freehold_cli.plan import postgres, session
+from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.manifests import check_manifest, plan_unread_kind
-from freehold_cli.plan.output import PlanEntry
+from freehold_cli.plan.output import Plan
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
-
-_Planner = Callable[[KubeClient, Sequence[Mapping[str, Any]], set[Key]], Awaitable[Sequence[PlanEntry]]]
-"""Plans the valid manifests, given the keys of the rejected ones."""
+from freehold_cli.plan.session import PlanRequest
 
 
-def plan_online(manifests: Sequence[Mapping[str, Any]], options: PlanOptions) -> list[PlanEntry]:
-    """Return the plan in a kubeconfig context. Exit with 1 if the cluster cannot be read."""
-    needs_account = options.prune or any(each["kind"] in (*KINDS, PROVIDER_CONFIG.kind) for each in manifests)
-    planner = _snowflake_planner(options) if needs_account else None
-    return run_in_cluster(partial(_plan_in_cluster, manifests, planner), options.context, exit_code=EXIT_FAILURE)
+def plan_online(
+    manifests: Sequence[Mapping[str, Any]], base: Sequence[Mapping[str, Any]] | None, options: PlanOptions
+) -> Plan:
+    """Return the plan in a kubeconfig context, or without a kubeconfig in the account of a local connection.
+
+    Exit with 1 if the cluster or the connection cannot be read.
+    """
+    request = PlanRequest(
+        manifests,
+        LoginPolicy.from_option(options.allowed_hosts),
+        base=base,
+        prune=options.prune,
+        selector=options.selector,
+        namespace=options.namespace,
+        connection=_load_connection(options.connection) if options.connection else None,
+    )
+    # A kubeconfig that is broken must not lead to a plan that knows less.
+    unconfigured = () if options.context or has_cluster() else ConfigException
+    with suppress(ConfigException):
+        plan = partial(plan_request, request)
+        return run_in_cluster(plan, options.context, reraise=unconfigured, exit_code=EXIT_FAILURE)
+    if options.prune:
+        raise console.fail("--prune needs a cluster; set $KUBECONFIG, or use --base")
+    return asyncio.run(plan_request(replace(request, connection=request.connection or _load_connection(None)), None))
 
 
-async def _plan_in_cluster(
-    manifests: Sequence[Mapping[str, Any]], plan_snowflake: _Planner | None, live: KubeClient
-) -> list[PlanEntry]:
-    kube = ClusterSnapshot(live)
+def _load_connection(name: str | None) -> ConnectionSettings:
+    try:
+        return load_connection(name, os.environ)
+    except ConfigurationError as error:
+        if name is None and isinstance(error, ConnectionNotFound):
+            remedy = "set $KUBECONFIG, or use --connection or --offline"
+            raise console.fail(f"there is no kubeconfig, and {str(error).partition(';')[0]}; {remedy}") from error
+        raise console.fail(str(error)) from error
+
+
+async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan:
+    """Check the manifests of a request, and plan the valid ones. Raise ApiError if the cluster cannot be read."""
+    api, keys = PlanApi(cluster), [manifest_key(each) for each in request.manifests]
+    base = {manifest_key(each): each for each in request.base or ()}
 
     async def read(key: Key) -> Object | None:
-        resource = RESOURCES_BY_KIND.get(key.kind)
-        return await live_getter(kube)(resource.path, key.namespace, key.name) if resource else None
+        if cluster is None:
+            return apply_manifest(base[key], None) if key in base else None
+        return await api.find(key) if key.kind in RESOURCES_BY_KIND else None
 
-    keys = [manifest_key(each) for each in manifests]
     with console.err.status("checking the manifests"):
+        await api.load((each.kind, each.namespace) for each in keys)
         stored = dict(zip(keys, await run_concurrently([partial(read, each) for each in keys]), strict=True))
-        entries = [entry for each in manifests if (entry := check_manifest(each, stored[manifest_key(each)]))]
+        changed = (pair for pair in zip(keys, request.manifests, strict=True) if pair[1] != base.get(pair[0]))
+        entries = [entry for key, each in changed if (entry := check_manifest(each, stored[key]))]
     rejected = {each.resource for each in entries}
-    valid = [each for each in manifests if manifest_key(each) not in rejected]
-    if plan_snowflake:
-        entries += await plan_snowflake(kube, valid, rejected)
-    entries += (plan_unread_kind(each, stored[manifest_key(each)]) for each in valid if each["kind"] in UNPLANNED_KINDS)
-    return [*entries, *await postgres.plan_postgres(kube, [each for each in valid if each["kind"] in POSTGRES_KINDS])]
-
-
-def _snowflake_planner(options: PlanOptions) -> _Planner:
-    try:
-        # The Snowflake driver is an optional dependency of the CLI.
-        from freehold_cli.plan import session  # noqa: PLC0415
-    except ImportError as error:
-        raise console.fail(
-            "the Snowflake driver is not installed; run `pip install 'freehold[snowflake]'` or use --offline"
-        ) from error
-    policy = LoginPolicy.from_option(options.allowed_hosts)
-    plan = partial(session.plan_snowflake, prune=options.prune, selector=options.selector, namespace=options.namespace)
-    return lambda kube, manifests, rejected: plan(kube, manifests, policy, rejected=rejected)
+    valid = [each for each in request.manifests if manifest_key(each) not in rejected]
+    plan = Plan([])
+    if request.prune or base or any(each.kind in (*KINDS, PROVIDER_CONFIG.kind) for each in keys):
+        plan = await session.plan_snowflake(api, replace(request, manifests=valid, rejected=rejected))
+    # The children of the PostgreSQL kinds are in the cluster.
+    compared = UNPLANNED_KINDS if cluster else {*UNPLANNED_KINDS, *POSTGRES_KINDS} - {PROVIDER_CONFIG.kind}
+    entries += plan.entries
+    entries += (plan_unread_kind(each, stored[manifest_key(each)]) for each in valid if each["kind"] in compared)
+    if cluster:
+        entries += await postgres.plan_postgres(api, [each for each in valid if each["kind"] in POSTGRES_KINDS])
+    return replace(plan, entries=entries)

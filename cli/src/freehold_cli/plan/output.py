@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
 import yaml
@@ -19,6 +19,9 @@ from freehold.snowflake.model.steps import FieldDiff
 from freehold_cli import console
 from freehold_cli.console import escape_unprintable
 from freehold_cli.locations import LocatedError
+
+if TYPE_CHECKING:  # An offline plan loads no client.
+    from freehold.snowflake.client.effects import Effect
 
 
 class PlanAction(StrEnum):
@@ -81,6 +84,9 @@ class PlanEntry:
         reason: Reason that the resource is denied or the object is left unchanged.
         manifest: The Kubernetes object to create, if any.
         runs_script: The resource may run any SQL.
+        effects: What the statements do, in their order.
+        before, after: The spec before and after the apply. None if the resource does not exist then.
+        edited: The apply creates, changes or deletes the resource itself.
         errors: The parts of `reason` with their files and lines, if it is about a manifest.
     """
 
@@ -94,6 +100,10 @@ class PlanEntry:
     manifest: Mapping[str, Any] | None = None
     runs_script: bool = False
     errors: tuple[LocatedError, ...] = ()
+    effects: tuple[Effect, ...] = field(default=(), compare=False, repr=False)
+    before: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)
+    after: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)
+    edited: bool = field(default=True, compare=False)
 
     @property
     def is_destructive(self) -> bool:
@@ -145,6 +155,52 @@ class PlanEntry:
             "notes": list(self.notes),
             **({"manifest": self.manifest} if self.manifest is not None else {}),
         }
+
+
+class Risk(StrEnum):
+    """A class of changes that `--fail-on` can select."""
+
+    GAINS_ACCESS = "gains-access"
+    LOSES_ACCESS = "loses-access"
+    DROPS_DATA = "drops-data"
+    REMOVES_PROTECTION = "removes-protection"
+    RAISES_COST = "raises-cost"
+
+
+class Unknown(NamedTuple):
+    """Something that a plan cannot know, and the classes of changes that it may hide."""
+
+    message: str
+    risks: frozenset[Risk] = frozenset(Risk)
+
+
+@dataclass(frozen=True, slots=True)
+class AccessChange:
+    """One line of the change in effective access. Its texts contain names from the account.
+
+    Attributes:
+        risk: GAINS_ACCESS or LOSES_ACCESS. None if a grant changes, but the effective access does not.
+        subject: The role, user or share, such as `ANALYST`.
+        users: The sorted users who are affected through the subject, if it is a role.
+        summary: The change, such as `reads SHOP.PAYROLL: 9 tables, and future ones`.
+        privileges: Each privilege with its object, such as `SELECT ON TABLE SHOP.PAYROLL.SALARIES`.
+    """
+
+    risk: Risk | None
+    subject: str
+    users: tuple[str, ...]
+    summary: str
+    privileges: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """The result of `freehold plan`. `warnings` concern the whole plan, and contain no text from a manifest."""
+
+    entries: Sequence[PlanEntry]
+    warnings: Sequence[str] = ()
+    unknowns: Sequence[Unknown] = ()
+    access: Sequence[AccessChange] = ()
 
 
 _ACTION_SYMBOLS = {

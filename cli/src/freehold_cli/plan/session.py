@@ -1,109 +1,346 @@
-"""Read the resources and open the Snowflake session for a plan."""
+"""Reads the cluster and opens the Snowflake session for a plan."""
 
 from __future__ import annotations
 
 import os
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import replace
-from functools import partial
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
 from typing import Any
 
-from freehold.api.resource import ResourceType
 from freehold.base.clock import monotonic
-from freehold.base.concurrency import run_concurrently
+from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider
-from freehold.kube.client import KubeClient
-from freehold.kube.errors import Forbidden, NotServed
-from freehold.kube.getter import live_getter
+from freehold.claims.model import CLAIM
+from freehold.kube.errors import Forbidden
+from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
-from freehold.kube.snapshot import ClusterSnapshot
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.snowflake.client.client import SnowflakeClient
-from freehold.snowflake.client.errors import ConfigurationError, SecretNotFound, SnowflakeError
+from freehold.snowflake.client.effects import Dropped
+from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.client.rate_limiter import RateLimiter
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.observer.privileged_roles import HierarchyError, find_privileged_roles
-from freehold.snowflake.provider.config import PROVIDER_CONFIG, is_shared
-from freehold.snowflake.provider.login_policy import LoginPolicy
-from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.observer.registry import RegistryClient
+from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
+from freehold.snowflake.provider.login_policy import LoginPolicy, account_name
+from freehold.snowflake.registry.declaration import Declaration, account_key, declarations
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from freehold_cli import console
-from freehold_cli.login.provider import USER_VARIABLE
-from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, manifest_key
+from freehold_cli.login.provider import LoginResolver
+from freehold_cli.login.registry import open_registry
+from freehold_cli.login.session import rate_limits
+from freehold_cli.manifests import apply_manifest, manifest_key
 from freehold_cli.plan import postgres
-from freehold_cli.plan.logins import ManifestLogins
-from freehold_cli.plan.manifests import (
-    UNPREDICTABLE,
-    is_encrypted,
-    overlay_built_ins,
-    overlay_manifests,
-    plan_spec_change,
-)
-from freehold_cli.plan.output import PlanAction, PlanEntry
-from freehold_cli.plan.snowflake import SnowflakePlanner
+from freehold_cli.plan.cluster import PlanApi
+from freehold_cli.plan.logins import ConnectionLogins, ManifestLogins, PlanConnector, verify
+from freehold_cli.plan.manifests import UNPREDICTABLE, is_encrypted, overlay_secrets, plan_spec_change
+from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, Risk, Unknown
+from freehold_cli.plan.secrets import PlanSecrets
+from freehold_cli.plan.snowflake import Manifests, SnowflakePlan
+from freehold_cli.standalone import Caches, standalone_dependencies
+from freehold_controllers.common.dependencies import holder_key
+from freehold_controllers.snowflake.dry_run import assumed
+from freehold_controllers.snowflake.dry_run.reconciler import DryRun, DryRunGuard, Events
+from freehold_controllers.snowflake.managed.context import provider_ref
+from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_controllers.snowflake.registry.guard import RegistryOptions, RegistryRefused
 
 _LOG_INTERVAL_SECONDS = 10
 """Time between two lines of progress if standard error is not a terminal, as in a pipeline."""
 
+_PRUNED_TYPES = (*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path, DATABASES, CLUSTERS)
 
-async def plan_snowflake(
-    kube: KubeClient,
-    manifests: Sequence[Mapping[str, Any]],
-    policy: LoginPolicy,
-    *,
-    prune: bool,
-    selector: str | None,
-    namespace: str | None = None,
-    rejected: Collection[Key] = (),
-) -> Sequence[PlanEntry]:
-    """Plan the manifests of Snowflake kinds, showing progress on standard error.
+_BASE_IS_APPLIED = (
+    "there is no cluster, so the base manifests count as applied. Resources that are not in them, and the owners of "
+    "their objects, are not known"
+)
+_NOTHING_IS_APPLIED = (
+    "there is no cluster, so the manifests are only compared with the account, and existing objects count as managed. "
+    "Use `--base` to see what is removed"
+)
+_REMOVALS = frozenset({Risk.LOSES_ACCESS, Risk.DROPS_DATA, Risk.REMOVES_PROTECTION})
 
-    Args:
-        manifests: May include new ProviderConfigs, Namespaces and Secrets. Custom kinds are skipped.
-        prune: Also plan the deletion of undeclared resources that match the label `selector`, in `namespace` and in
-            the namespaces of the manifests. A `selector` without a `namespace` applies to all namespaces.
+
+@dataclass(frozen=True, slots=True)
+class PlanRequest:
+    """The input of a plan.
+
+    Attributes:
+        manifests: The valid manifests. They may include ProviderConfigs, Namespaces and Secrets.
         rejected: Further resources that are declared, but whose manifests are invalid.
+        base: The manifests before the change, if they are known. Those that only it has are deleted.
+        prune: Also delete the undeclared resources that match the label `selector`, in `namespace` and in the
+            namespaces of the manifests. A `selector` without a `namespace` applies to all namespaces.
+        connection: The only login, if it does not come from the ProviderConfigs. A plan without a cluster needs one.
     """
-    kube = kube if isinstance(kube, ClusterSnapshot) else ClusterSnapshot(kube)
-    live, declared = live_getter(kube), {manifest_key(each): each for each in manifests}
 
-    async def apply(key: Key) -> Object:
-        return apply_manifest(declared[key], await live(RESOURCES_BY_KIND[key.kind].path, key.namespace, key.name))
+    manifests: Sequence[Mapping[str, Any]]
+    policy: LoginPolicy
+    rejected: Collection[Key] = ()
+    base: Sequence[Mapping[str, Any]] | None = None
+    prune: bool = False
+    selector: str | None = None
+    namespace: str | None = None
+    connection: ConnectionSettings | None = None
 
-    applied = await run_concurrently([partial(apply, key) for key in declared if key.kind in RESOURCES_BY_KIND])
-    resources = {each.key: each for each in applied if each.kind in KINDS}
-    configs = {each.key: each for each in applied if each.kind == PROVIDER_CONFIG.kind}
-    built_ins = {key: each for key, each in declared.items() if key.kind not in RESOURCES_BY_KIND}
-    get = overlay_manifests(overlay_built_ins(live, built_ins), configs)
-    stored = {key: each for key in configs if (each := await live(PROVIDER_CONFIG.path, key.namespace, key.name))}
-    logins = ManifestLogins(
-        get,
-        policy,
-        os.environ,
-        await _list_if_allowed(kube, PROVIDER_CONFIG.path),
-        declared={*configs, *(key for key, each in built_ins.items() if not is_encrypted(each))},
-        stored=list(stored.values()),
-    )
-    async with SnowflakeClient("freehold-plan") as snowflake:
+
+async def plan_snowflake(api: PlanApi, request: PlanRequest) -> Plan:
+    """Plan the Snowflake kinds, the ProviderConfigs and all deletions. Progress is shown on standard error.
+
+    Raises:
+        ApiError: The cluster cannot be read.
+    """
+    limiter = RateLimiter()
+    async with SnowflakeClient("freehold-plan", rate_limiter=limiter) as snowflake:
         snowflake.reuse_reads()
-        entries = []
-        for config in list(configs.values()):
-            entry = plan_spec_change(config, stored.get(config.key))
-            if not config.status.get("account"):
-                configs[config.key], entry = await _verify(snowflake, logins, config, entry)
-            if entry.is_notable:
-                entries.append(entry)
-        denied = {*rejected, *(each.resource for each in entries if each.action is PlanAction.DENY)}
-        planner = SnowflakePlanner(kube, snowflake, logins, resources, denied)
-        keys = {*declared, *rejected}
-        namespaces = _pruned_namespaces(keys, namespace, selector) if prune else ()
-        undeclared = await _list_undeclared(kube, namespaces, keys, selector)
-        custom = [each for each in undeclared if each.kind not in KINDS]
-        undeclared = [each for each in undeclared if each.kind in KINDS]
-        with _progress(len(resources) + len(undeclared)) as advance:
-            entries += await planner.plan(advance)
-            entries += await planner.prune(undeclared, advance)
-    return [*entries, *(entry for each in custom for entry in _plan_custom_deletion(each))]
+        return await _Session(api, request, snowflake, limiter).plan()
+
+
+@dataclass
+class _Session:
+    api: PlanApi
+    request: PlanRequest
+    snowflake: SnowflakeClient
+    limiter: RateLimiter
+    entries: list[PlanEntry] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    unknowns: list[Unknown] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        self.declared = {manifest_key(each): each for each in self.request.manifests}
+        self.base = {manifest_key(each): each for each in self.request.base or ()}
+        self.caches = Caches(self.api)
+        self.configs = self.caches.reflectors[PROVIDER_CONFIG.kind].store
+
+    async def plan(self) -> Plan:
+        api, manifests, base = self.api, _of_snowflake(self.declared), _of_snowflake(self.base)
+        with console.err.status("reading the cluster"):
+            removed = await self._load()
+        logins = await self._apply_settings([*manifests.values(), *(each.raw for each in removed)])
+        capped, now = self._lift_drop_limits(), api.server_time
+        run, secrets = await self._start_dry_run(logins)
+        with _progress() as on_progress:
+            plan = SnowflakePlan(api, run, secrets, on_progress)
+            if api.cluster is None:
+                await self._assume(plan)
+            keys = {each.key for each in removed if each.kind in KINDS}
+            if self.request.base is not None and not self._changes_settings():
+                changed = await plan.select_changed(manifests, base, keys)
+                manifests = {key: each for key, each in manifests.items() if key in changed}
+            denied = {
+                *self.request.rejected,
+                *(each.resource for each in self.entries if each.action is PlanAction.DENY),
+            }
+            self.entries += _with_delays(await plan.plan(manifests, keys, denied), capped, now)
+        self.entries += (entry for each in removed if each.kind not in KINDS for entry in _plan_custom_deletion(each))
+        return Plan(self.entries, self.warnings, [*self.unknowns, *plan.unknowns])
+
+    async def _assume(self, plan: SnowflakePlan) -> None:
+        if self.request.base is not None:
+            await plan.assume_applied(_of_snowflake(self.base), self._secrets(self.base))
+            self.warnings.append(_BASE_IS_APPLIED)
+            return
+        self.warnings.append(_NOTHING_IS_APPLIED)
+        self.unknowns.append(Unknown("without a cluster or --base, removals are not known", _REMOVALS))
+
+    def _changes_settings(self) -> bool:
+        """Return True if a ProviderConfig, Secret or Namespace differs from the base. Any resource may depend on it."""
+        keys = (each for each in self.declared.keys() | self.base.keys() if each.kind in _SETTINGS)
+        return any(self.declared.get(each) != self.base.get(each) for each in keys)
+
+    # --- The cluster ---
+
+    async def _load(self) -> list[Object]:
+        """Read what the controllers have in their caches for the planned namespaces. Return the deleted resources."""
+        api, request = self.api, self.request
+        keys = {*self.declared, *request.rejected}
+        claims = await api.list_all(CLAIM.path)
+        pruned = _pruned_namespaces(keys, request.namespace, request.selector) if request.prune else ()
+        removed = {each.key: each for each in await api.list_stored(_PRUNED_TYPES, pruned, request.selector)}
+        namespaces = {each.namespace for each in (*keys, *self.base, *removed)}
+        scopes = {(each.kind, each.namespace) for each in (*keys, *self.base, *removed, *map(holder_key, claims))}
+        await api.load([(PROVIDER_CONFIG.kind, None), *(each for each in scopes if each[1] in namespaces)])
+        for name in sorted(filter(None, namespaces)):
+            await self._load_namespace(name)
+        kinds = {each.kind for each in _PRUNED_TYPES}
+        for key in (each for each in self.base if each.kind in kinds and each not in keys):
+            if resource := await api.find(key) if api.cluster else apply_manifest(self.base[key], None):
+                removed[key] = resource
+        return [each for key, each in sorted(removed.items()) if key not in keys]
+
+    async def _load_namespace(self, name: str) -> None:
+        """Store a Namespace as it is after the apply. One that the user may not read is an error only when needed."""
+        key = Key(NAMESPACES.kind, "", name)
+        with suppress(Forbidden):
+            stored, manifest = await self.api.find(key), self.declared.get(key)
+            if manifest or self.api.cluster is None:
+                applied = apply_manifest(manifest or {"kind": key.kind, "metadata": {"name": name}}, stored)
+                labels = {**(stored.labels if stored else {}), **applied.labels, "kubernetes.io/metadata.name": name}
+                self.api.store(applied, metadata={**applied.metadata, "labels": labels})
+
+    def _getter(self, manifests: Manifests) -> ResourceGetter:
+        return overlay_secrets(live_getter(self.api), manifests)
+
+    def _secrets(self, manifests: Manifests) -> PlanSecrets:
+        return PlanSecrets(self._getter(manifests), has_cluster=self.api.cluster is not None)
+
+    # --- ProviderConfigs ---
+
+    async def _apply_settings(self, resources: Iterable[Mapping[str, Any]]) -> LoginResolver:
+        """Store the ProviderConfigs of the manifests with their accounts, and return the logins for all."""
+        api, request = self.api, self.request
+        used = {Key(PROVIDER_CONFIG.kind, *provider_ref(Object(dict(each)))) for each in resources}
+        manifests = {key: each for key, each in self.declared.items() if key.kind == PROVIDER_CONFIG.kind}
+        stored = {key: await api.find(key) for key in sorted({*used, *manifests})}
+        logins: LoginResolver
+        if request.connection:
+            logins = ConnectionLogins(self._getter({}), request.policy, os.environ, connection=request.connection)
+        else:
+            plain = [key for key, each in self.declared.items() if key.kind in _SETTINGS and not is_encrypted(each)]
+            get, known = self._getter(self.declared), list(self.configs.values())
+            logins = ManifestLogins(get, request.policy, os.environ, declared=plain, stored=known)
+        for key, before in stored.items():
+            if api.cluster is None:
+                await self._assume_config(key, logins)
+            elif key in manifests:
+                await self._apply_config(api.store_manifest(manifests[key], before), before, logins)
+        for account in {account_key(each) for each in self.configs.values()} - {""}:
+            configs = (self.configs.get((each.namespace, each.name)) for each in used)
+            providers = [Provider.from_object(each) for each in configs if each and account_key(each) == account]
+            self.limiter.set_limits(account, rate_limits(providers))
+        return logins
+
+    async def _apply_config(self, config: Object, before: Object | None, logins: LoginResolver) -> None:
+        entry = plan_spec_change(config, before)
+        if not config.status.get("account"):
+            try:
+                verified = await verify(self.snowflake, logins, config)
+            except ConfigurationError as error:
+                entry = PlanEntry(config.key, "", PlanAction.DENY, reason=str(error))
+            else:
+                self.api.store(config, status=verified.status)
+                is_new = self.api.cluster is not None or entry.action is PlanAction.CREATE
+                entry = replace(entry, reason=verified.message if is_new else "", notes=tuple(verified.notes))
+        if entry.is_notable:
+            self.entries.append(replace(entry, before=before.spec if before else None, after=config.spec))
+
+    async def _assume_config(self, key: Key, logins: LoginResolver) -> None:
+        """Store a ProviderConfig for the account of the connection. It needs no manifest."""
+        connection = self.request.connection
+        manifest, before = self.declared.get(key) or self.base.get(key), self.base.get(key)
+        if manifest is None:
+            spec = {"account": connection.account if connection else "", "authenticationType": "KeyPair"}
+            manifest = {"kind": key.kind, "metadata": {"name": key.name, "namespace": key.namespace}, "spec": spec}
+        if self.request.base is None or key not in self.declared:
+            before = manifest
+        config = self.api.store_manifest(manifest, None)
+        await self._apply_config(config, apply_manifest(before, None) if before else None, logins)
+        account = self.configs[key.namespace, key.name].status.get("account") or {}
+        if account and connection and not _names_account(config, connection, account):
+            self.warnings.append("a ProviderConfig names another account than the connection, which is used for all")
+            self.unknowns.append(Unknown(f"{key} names another account than the connection"))
+
+    def _lift_drop_limits(self) -> dict[tuple[str, str], Object]:
+        """Remove the hourly drop limits, which only delay a drop. Return the ProviderConfigs that had one."""
+        capped = {key: each for key, each in self.configs.items() if "maxPerHour" in (each.spec.get("deletion") or {})}
+        for each in capped.values():
+            deletion = {name: value for name, value in each.spec["deletion"].items() if name != "maxPerHour"}
+            self.api.store(each, spec={**each.spec, "deletion": deletion})
+        return capped
+
+    # --- The reconciler ---
+
+    async def _start_dry_run(self, logins: LoginResolver) -> tuple[DryRun, PlanSecrets]:
+        connector, secrets = PlanConnector(self.configs, logins), self._secrets(self.declared)
+        declared = declarations(self.configs.values(), None)
+        options = RegistryOptions(namespaces=frozenset(each.config.namespace for each in declared))
+        deps = standalone_dependencies(
+            self.api, self.snowflake, self.caches.reflectors, connector, secrets, Events(), registry=options
+        )
+        deps = replace(
+            deps,
+            claim_index=self.caches.claims,
+            unready=self.caches.unready,
+            platform_namespaces=frozenset(key[0] for key, each in self.configs.items() if each.status.get("platform")),
+            # The flags of the installation cannot be read from here.
+            allowed_privileged_roles=PRIVILEGED_ROLES,
+            conflict_detail=OwnerDetail.FULL,
+            in_flight=_NothingInFlight(timedelta()),
+        )
+        guard = deps.registry.copy_as(_PlanGuard, self.api)
+        guard.logins = logins
+        run = DryRun(deps, self.api, guard)
+        connector.changes = run.snowflake.changes
+        used = {account_key(each) for each in self.configs.values()}
+        for each in (each for each in declared if each.account in used):
+            if problem := await guard.try_listing(each):
+                self.warnings.append(f"the registry is not checked for other installations: {problem}")
+        return run, secrets
+
+
+_SETTINGS = (PROVIDER_CONFIG.kind, SECRETS.kind, NAMESPACES.kind)
+
+
+class _NothingInFlight(InFlightStatements):
+    """The statements that the controllers have sent will have ended by the time of the apply."""
+
+    def is_in_flight(self, *_: object) -> bool:
+        return False
+
+
+@dataclass
+class _PlanGuard(DryRunGuard):
+    """Reads the registries as the cluster's installation, and ignores those that the user cannot read."""
+
+    logins: LoginResolver | None = None
+    _unreadable: set[str] = field(default_factory=set)
+
+    async def try_listing(self, declared: Declaration) -> str:
+        """Read a registry. Return the reason that this fails, or an empty string."""
+        try:
+            await self.listing(declared)
+        except RegistryRefused as error:
+            self._unreadable.add(declared.account)
+            return str(error.__cause__ or error)
+        return ""
+
+    def find(self, account: str, dependent: Key | None = None) -> Declaration | None:
+        return None if account in self._unreadable else super().find(account, dependent)
+
+    async def _client(self, declared: Declaration) -> RegistryClient:
+        if self.logins is None:
+            raise ConfigurationError("there is no login")
+        return await open_registry(self.snowflake, self.logins, declared)
+
+
+def _of_snowflake(manifests: Manifests) -> dict[Key, Mapping[str, Any]]:
+    return {key: each for key, each in manifests.items() if key.kind in KINDS}
+
+
+def _names_account(config: Object, connection: ConnectionSettings, account: Mapping[str, str]) -> bool:
+    """Return True if a ProviderConfig has the identifier, the name or the locator of the connection's account."""
+    known = (connection.account, account["name"].replace(".", "-"), account["key"].rpartition(".")[2])
+    return account_name(config.parsed(ProviderConfigSpec)).upper() in map(str.upper, known)
+
+
+def _with_delays(
+    entries: Iterable[PlanEntry], capped: Mapping[tuple[str, str], Object], now: datetime
+) -> Iterator[PlanEntry]:
+    """Add a note to each drop that the limit of its ProviderConfig delays."""
+    drops = Counter[tuple[str, str]]()
+    for entry in entries:
+        metadata = {"namespace": entry.resource.namespace}
+        provider = provider_ref(Object({"metadata": metadata, "spec": entry.after or entry.before or {}}))
+        delay = ""
+        if provider in capped and any(isinstance(each, Dropped) and each.kind.holds_data for each in entry.effects):
+            delay = assumed.drop_delay(capped[provider], now, drops[provider])
+            drops[provider] += 1
+        yield replace(entry, notes=(*entry.notes, f"the drop will be delayed: {delay}")) if delay else entry
 
 
 def _plan_custom_deletion(resource: Object) -> Iterator[PlanEntry]:
@@ -114,45 +351,13 @@ def _plan_custom_deletion(resource: Object) -> Iterator[PlanEntry]:
         yield PlanEntry(resource.key, "", PlanAction.DROP, reason=UNPREDICTABLE, manifest=shown, runs_script=True)
 
 
-async def _verify(
-    snowflake: SnowflakeClient, logins: ManifestLogins, config: Object, entry: PlanEntry
-) -> tuple[Object, PlanEntry]:
-    """Log in with an unverified ProviderConfig. Return it with the status that it will get, and its completed entry."""
-    provider = Provider.from_object(config)
-    try:
-        resolver = await logins.for_provider(provider)
-        settings = (await resolver.resolve(provider, None)).settings
-        info = await snowflake.verify(settings)
-    except (ConfigurationError, SnowflakeError) as error:
-        reason = f"cannot log in: {str(error).removesuffix('.')}."
-        if isinstance(error, SecretNotFound):
-            reason += f" Add its Secret to the manifests, or set {USER_VARIABLE} and a credential of another user."
-        return config, PlanEntry(config.key, "", PlanAction.DENY, reason=reason)
-    status: dict[str, Any] = {"account": {"key": info.key, "name": info.name}, "role": provider.spec.role}
-    if USER_VARIABLE in resolver.environment:
-        reason = f"is not verified yet; its account is {info.name}, and its own credentials were not tested"
-    else:
-        reason = f"is not verified yet; it logs in to account {info.name} as user {info.user}"
-        status |= {"user": info.user, "role": provider.spec.role or info.role}
-    notes = []
-    if is_shared(config):
-        query = partial(snowflake.query, settings, tag=QueryTag(config.kind, config.namespace, config.name, ""))
-        try:
-            status["privilegedRoles"] = await find_privileged_roles(query, info.user, status["role"] or info.role)
-        except (HierarchyError, SnowflakeError) as error:
-            notes.append(f"the roles that inherit a privileged role are not known: {error}")
-    entry = replace(entry, reason=f"the ProviderConfig {reason}", notes=tuple(notes))
-    return Object({**config.raw, "status": status}), entry
-
-
 @contextmanager
-def _progress(total: int) -> Iterator[Callable[[], None]]:
-    """Show progress on standard error. Yields the function that counts one resource."""
-    done, logged_at = 0, monotonic()
+def _progress() -> Iterator[Callable[[int, int], None]]:
+    """Show progress on standard error. Yields the function that takes the finished and the total number."""
+    logged_at = monotonic()
 
-    def advance() -> None:
-        nonlocal done, logged_at
-        done += 1
+    def update(done: int, total: int) -> None:
+        nonlocal logged_at
         text = f"planning resources: {done:,} of {total:,}"
         if console.err.is_terminal:
             status.update(text)
@@ -161,15 +366,7 @@ def _progress(total: int) -> Iterator[Callable[[], None]]:
             console.err.print(text)
 
     with console.err.status("planning resources") as status:
-        yield advance
-
-
-async def _list_if_allowed(kube: KubeClient, path: ResourceType) -> Sequence[Object]:
-    """Return all objects of a type, or none if the user may not list them."""
-    try:
-        return await kube.list_all(path)
-    except Forbidden:
-        return ()
+        yield update
 
 
 def _pruned_namespaces(keys: Iterable[Key], namespace: str | None, selector: str | None) -> Sequence[str | None]:
@@ -178,19 +375,3 @@ def _pruned_namespaces(keys: Iterable[Key], namespace: str | None, selector: str
         return [None]
     names = (key.name if key.kind == NAMESPACES.kind else key.namespace for key in keys if key.kind != SECRETS.kind)
     return sorted({each for each in (namespace, *names) if each})
-
-
-async def _list_undeclared(
-    kube: KubeClient, namespaces: Sequence[str | None], declared: Collection[Key], selector: str | None
-) -> Sequence[Object]:
-    """Return the resources in the namespaces that no manifest declares."""
-
-    async def list_kind(path: ResourceType, namespace: str | None) -> Sequence[Object]:
-        # The CRD of a disabled kind may be missing.
-        with suppress(NotServed):
-            return await kube.list_all(path, namespace, label_selector=selector)
-        return ()
-
-    paths = [*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path, DATABASES, CLUSTERS]
-    reads = [partial(list_kind, path, each) for path in paths for each in namespaces]
-    return [each for listed in await run_concurrently(reads) for each in listed if each.key not in declared]

@@ -31,7 +31,7 @@ from freehold.snowflake.registry.declaration import Declaration
 from freehold.snowflake.registry.markers import Fence, Installation, RegistryState, Standing
 from freehold_cli import console
 from freehold_cli.login.provider import LoginResolver
-from freehold_cli.plan.registry import open_registry
+from freehold_cli.login.registry import open_registry
 
 _MIN_POLL_SECONDS, _MAX_POLL_SECONDS = 0.5, 10.0
 

@@ -2,36 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from freehold.api.annotations import RECONCILE_NOW
-from freehold.api.resource import ResourceType
-from freehold.base.clock import monotonic
-from freehold.catalog.conflicts import OwnerDetail
-from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM
-from freehold.kube.client import KubeClient
 from freehold.kube.events import EventRecorder
-from freehold.kube.informer import Reflector
 from freehold.kube.memory import MemoryApi
-from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, NAMESPACES, Key, Object
+from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
-from freehold.snowflake.client.driver import STATEMENT_TIMEOUT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.common.claim_index import ClaimIndex
+from freehold_cli.standalone import Caches, standalone_dependencies
 from freehold_controllers.common.claim_moves import PointerFollower
-from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import CachedSecret, SecretCache
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.connector import Connector, ResyncIntervals, VerifiedLogin
-from freehold_controllers.snowflake.managed.context import Dependencies
-from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
-from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
-from freehold_controllers.snowflake.registry.store import MarkingClaimStore
+from freehold_controllers.snowflake.registry.guard import RegistryOptions
 
 NAMESPACE = "verify"
 
@@ -82,59 +72,6 @@ class StaticSecrets(SecretCache):
         return CachedSecret("1", {key: value.encode() for key, value in values.items()}, head)
 
 
-def standalone_dependencies(
-    kube: KubeClient,
-    snowflake: SnowflakeClient,
-    reflectors: Mapping[str, Reflector],
-    connector: Connector,
-    secrets: SecretCache,
-    recorder: EventRecorder,
-    *,
-    registry: RegistryOptions,
-    monotonic: Callable[[], float] = monotonic,
-    read_only: bool = False,
-) -> Dependencies:
-    """Return the dependencies of a newly started controller that has no manager and no other replicas."""
-    tracker, configs = DependencyTracker(), reflectors[PROVIDER_CONFIG.kind].store
-    guard = RegistryGuard(
-        kube, snowflake, configs, connector.verified_settings, tracker, lambda: None, registry, monotonic
-    )
-    return Dependencies(
-        kube=kube,
-        namespace="freehold",
-        platform_namespaces=frozenset({"freehold"}),
-        manager="freehold-account",
-        store=MarkingClaimStore(guard),
-        snowflake=snowflake,
-        connector=connector,
-        registry=guard,
-        secrets=secrets,
-        recorder=recorder,
-        tracker=tracker,
-        claim_index=ClaimIndex(KINDS),
-        reflectors=reflectors,
-        allowed_privileged_roles=frozenset(),
-        conflict_detail=OwnerDetail.NAMESPACE,
-        in_flight=InFlightStatements(STATEMENT_TIMEOUT, monotonic),
-        require_active=lambda: None,
-        read_only=read_only,
-    )
-
-
-class _Cache(Reflector):
-    """An informer cache that is given each change instead of watching."""
-
-    def __init__(self, kube: KubeClient, path: ResourceType) -> None:
-        super().__init__(kube, path)
-        self.synced.set()
-
-    def update(self, before: Object | None, after: Object | None) -> None:
-        if after is not None:
-            self._put(after)
-        elif before is not None:
-            self._remove((before.namespace, before.name))
-
-
 class StandaloneController:
     """The resources of one namespace and their reconciler, which runs only when it is called.
 
@@ -145,8 +82,9 @@ class StandaloneController:
     def __init__(self, snowflake: SnowflakeClient, login: VerifiedLogin, secrets: StaticSecrets) -> None:
         self.events: list[tuple[str, str]] = []
         self._api = api = MemoryApi()
-        self._caches = {path.kind: _Cache(api, path) for path in (NAMESPACES, *(each.path for each in RESOURCES))}
-        self._deps = standalone_dependencies(
+        caches = Caches(api)
+        self._caches = caches.reflectors
+        deps = standalone_dependencies(
             api,
             snowflake,
             self._caches,
@@ -155,10 +93,10 @@ class StandaloneController:
             ListRecorder(self.events),
             registry=RegistryOptions(),
         )
+        self._deps = replace(deps, claim_index=caches.claims, unready=caches.unready)
         self._reconciler = ManagedReconciler(self._deps)
         for kind in KINDS.values():
             api.put(CUSTOM_RESOURCE_DEFINITIONS, kind.resource.path.crd_name)
-        api.watcher = self._on_change
         config = {
             "account": login.settings.account,
             "authenticationType": "KeyPair",
@@ -208,9 +146,3 @@ class StandaloneController:
         old = self.get(key) or Object({"metadata": {}})
         path, metadata = KINDS[key.kind].resource.path, {**old.metadata, **metadata}
         self._api.put(path, key.name, key.namespace, metadata=metadata, spec=spec, status=old.status)
-
-    def _on_change(self, before: Object | None, after: Object | None) -> None:
-        if resource := after or before:
-            self._caches[resource.kind].update(before, after)
-            index = self._deps.claim_index if resource.kind == CLAIM.kind else self._deps.unready
-            index.on_change(before, after)

@@ -161,7 +161,11 @@ class ClaimIndex:
 
     def identities_of(self, holder: Holder) -> Iterator[Identity]:
         """Yield the identities of the claims that `held_by` names."""
-        return (self._identities[name] for name in self.held_by(holder))
+        return self.identities(self.held_by(holder))
+
+    def identities(self, names: Iterable[str]) -> Iterator[Identity]:
+        """Yield the identities of some indexed claims."""
+        return (self._identities[name] for name in names)
 
     @property
     def holders(self) -> Mapping[_HolderKey, Mapping[str, bool]]:

@@ -78,6 +78,10 @@ class DependencyTracker:
         """Return True if any resource depends on the object."""
         return dependency in self._by_dependency
 
+    def dependencies_of(self, key: Key) -> list[Key]:
+        """Return what the last reconcile of a resource has tracked."""
+        return [each.key for each in self._by_dependent.get(key, ())]
+
     def forget(self, key: Key) -> None:
         """Remove all dependencies of a key that was deleted or is about to be reconciled again."""
         self._status_watchers.discard(key)
@@ -115,7 +119,6 @@ class DependencyTracker:
 
 def holder_key(claim: Object) -> Key:
     """Return the key of the resource that holds a stored claim, without parsing its spec."""
-    """Return the key of a claim's holder, which need not be enqueued for the creation of its own claim."""
     holder = claim.spec["holder"]
     return Key(holder["kind"], holder["namespace"], holder["name"])
 

@@ -71,10 +71,10 @@ from freehold_controllers.runtime.worker import Forget, KeyHooks, Reconcile, Rec
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.managed.connector import Connector
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_name
 from freehold_controllers.snowflake.managed.external import InFlightStatements
-from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.rate_limits import AccountRateLimits, RateLimitSharing
 from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
 from freehold_controllers.snowflake.registry.store import MarkingClaimStore
@@ -314,7 +314,7 @@ async def serve(
             sql_policy=sql_policy,
             locks=locks,
         )
-        reconciler = ManagedReconciler(deps)
+        reconciler = build_reconciler(deps)
         by_kind: dict[str, Reconcile] = {kind.name: reconciler for kind in kinds_in_domain(domain)}
         by_kind |= {path.kind: factory(deps) for path, factory in custom_reconcilers.items()}
         singletons: list[BackgroundTask] = [locks.run_garbage_collector] if collects_garbage else []

@@ -7,8 +7,7 @@ from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, ClassVar, Protocol
-from uuid import uuid4
+from typing import TYPE_CHECKING, Protocol
 
 from freehold.api.annotations import (
     BULK_GRANTEE_LABEL,
@@ -18,12 +17,11 @@ from freehold.api.annotations import (
     PHASE_LABEL,
     PREVIOUS_VERSION_ANNOTATION,
 )
-from freehold.api.resource import ResourceType
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Phase
 from freehold.claims.renames import NameChange, later_identities
-from freehold.kube.errors import AlreadyExists, Conflict, NotFound
+from freehold.kube.errors import NotFound
 from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.objects import Object
 
@@ -76,9 +74,6 @@ class ClaimLister(Protocol):
 class ClaimStore:
     """Access to the Claims of one cluster. All methods raise `ApiError` if a request fails."""
 
-    is_persistent: ClassVar[bool] = True
-    """True if writes reach the API server, and therefore the informer caches."""
-
     def __init__(
         self,
         kube: KubeClient,
@@ -93,9 +88,10 @@ class ClaimStore:
         self.get: ResourceGetter = get or live_getter(kube)
         self.now = now or (lambda: kube.server_time)
 
-    def in_memory(self) -> ClaimStore:
-        """Return a store that reads the same claims, and keeps its own writes in memory."""
-        return ScratchClaimStore(self._kube, self._resolver, get=self.get, now=self.now)
+    @property
+    def is_persistent(self) -> bool:
+        """True if writes reach the API server, and therefore the informer caches."""
+        return self._kube.is_persistent
 
     async def observe_holder(self, claim: Claim) -> HolderState:
         """Return the state of a claim's holder. A failed read yields an unknown state instead of an error."""
@@ -176,79 +172,6 @@ class ClaimStore:
         """Yield all claims, or those that match a selector, page by page. Acquiring a claim never waits for this."""
         async for page in self._kube.list(CLAIM.path, label_selector=label_selector):
             yield tuple(parse_claim(each) for each in page.objects)
-
-
-class ScratchClaimStore(ClaimStore):
-    """The claims of a dry run. Writes stay in memory, and all later reads of this store show them.
-
-    A write conflicts only with another write to this store.
-    """
-
-    is_persistent = False
-
-    def __init__(
-        self, kube: KubeClient, resolver: HolderResolver, *, get: ResourceGetter, now: Callable[[], datetime]
-    ) -> None:
-        super().__init__(kube, resolver, get=self._get, now=now)
-        self._get_stored = get
-        self._written: dict[str, Object | None] = {}
-
-    def in_memory(self) -> ClaimStore:
-        """Return this store, so that all reconciles of a longer run share their writes."""
-        return self
-
-    async def read(self, name: str) -> Claim | None:
-        if name not in self._written:
-            return await super().read(name)
-        written = self._written[name]
-        return parse_claim(written) if written else None
-
-    async def create(self, claim: Claim) -> Claim:
-        # Another task may create the claim during the read.
-        if await self.read(claim.name) or self._written.get(claim.name):
-            raise AlreadyExists(409, "AlreadyExists", f"claim {claim.name} already exists")
-        return self._write(claim, claim.spec, str(uuid4()), self.now())
-
-    async def replace(self, claim: Claim, spec: ClaimSpec) -> Claim:
-        self._check_unchanged(claim)
-        return self._write(claim, spec, claim.uid, claim.created)
-
-    async def touch(self, claim: Claim) -> Claim:
-        return await self.replace(claim, claim.spec)
-
-    async def delete(self, claim: Claim) -> None:
-        with suppress(NotFound):
-            self._check_unchanged(claim)
-            self._written[claim.name] = None
-
-    async def pages(self, *, label_selector: str | None = None) -> AsyncGenerator[tuple[Claim, ...], None]:
-        """Like `ClaimStore.pages`, for selectors of the form `label=value`."""
-        written = dict(self._written)
-        async for page in super().pages(label_selector=label_selector):
-            yield tuple(each for each in page if each.name not in written)
-        label, _, value = (label_selector or "").partition("=")
-        yield tuple(parse_claim(each) for each in written.values() if each and each.labels.get(label, "") == value)
-
-    async def _get(self, path: ResourceType, namespace: str, name: str) -> Object | None:
-        if path == CLAIM.path and name in self._written:
-            return self._written[name]
-        return await self._get_stored(path, namespace, name)
-
-    def _check_unchanged(self, claim: Claim) -> None:
-        if claim.name not in self._written:
-            return
-        if (written := self._written[claim.name]) is None:
-            raise NotFound(404, "NotFound", f"claim {claim.name} was deleted")
-        if written.resource_version != claim.resource_version:
-            raise Conflict(409, "Conflict", f"claim {claim.name} has changed")
-
-    def _write(self, claim: Claim, spec: ClaimSpec, uid: str, created: datetime | None) -> Claim:
-        body = Object(_build_body(claim, spec))
-        metadata = {**body.metadata, "uid": uid, "resourceVersion": str(uuid4())}
-        if created:
-            metadata["creationTimestamp"] = created.isoformat()
-        self._written[claim.name] = written = Object({**body.raw, "metadata": metadata})
-        return parse_claim(written)
 
 
 def parse_claim(stored: Object) -> Claim:

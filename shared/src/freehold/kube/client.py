@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncGenerator, Mapping, Sequence
-from typing import Any
+from typing import Any, ClassVar
 
 import aiohttp
 import orjson
@@ -23,6 +23,9 @@ _METADATA_ONLY = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1, 
 
 class KubeClient(Transport):
     """Client for one API server. Failed requests raise a subclass of `ApiError`."""
+
+    is_persistent: ClassVar[bool] = True
+    """False if writes stay in memory, as in a dry run."""
 
     async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
         """Read an object. Raise NotFound if it does not exist, or NotServed if its type is not served."""

@@ -16,6 +16,15 @@ def in_cluster() -> bool:
     return "KUBECONFIG" not in os.environ and "KUBERNETES_SERVICE_HOST" in os.environ
 
 
+def has_cluster() -> bool:
+    """Return True if there is a service account or a kubeconfig file, whether or not it is usable."""
+    return in_cluster() or any(each.is_file() for each in _kubeconfig_files())
+
+
+def _kubeconfig_files() -> list[Path]:
+    return [Path(each).expanduser() for each in (os.environ.get("KUBECONFIG") or "~/.kube/config").split(os.pathsep)]
+
+
 def context_namespace(context: str | None) -> str:
     """Return the namespace that kubectl would use. An unusable kubeconfig gives `default`; connecting reports it."""
     if context is None and in_cluster():
@@ -23,9 +32,9 @@ def context_namespace(context: str | None) -> str:
             return _POD_NAMESPACE_FILE.read_text().strip()
     namespaces: dict[str, str | None] = {}
     # The first file that sets a value wins.
-    for file in (os.environ.get("KUBECONFIG") or "~/.kube/config").split(os.pathsep):
+    for file in _kubeconfig_files():
         with suppress(OSError, ValueError, yaml.YAMLError, AttributeError, LookupError, TypeError):
-            config = yaml.safe_load(Path(file).expanduser().read_text())
+            config = yaml.safe_load(file.read_text())
             context = context or config.get("current-context")
             for each in config.get("contexts") or ():
                 namespaces.setdefault(each["name"], each["context"].get("namespace"))

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import itertools
 import pickle
-from collections.abc import AsyncGenerator, Callable, Mapping
-from datetime import datetime
+from collections import defaultdict
+from collections.abc import AsyncGenerator, Callable, Iterator, Mapping
+from contextlib import suppress
+from datetime import datetime, timedelta
 from typing import Any, Self, TypeVar
 
 from freehold.api.resource import ResourceType
@@ -44,7 +46,7 @@ class MemoryApi(KubeClient):
     def __init__(self) -> None:
         self.objects: dict[StorageKey, dict[str, Any]] = {}
         self.watcher: Callable[[Object | None, Object | None], None] | None = None
-        self._versions = itertools.count(1)
+        self._versions: Iterator[str] = map(str, itertools.count(1))
 
     @property
     def server_time(self) -> datetime:
@@ -63,9 +65,8 @@ class MemoryApi(KubeClient):
         return self._store(path, body)
 
     def remove(self, path: ResourceType, name: str, namespace: str = "") -> None:
-        removed = self.objects.pop((path.plural, namespace, name))
-        if self.watcher:
-            self.watcher(Object(removed), None)
+        key = path.plural, namespace, name
+        self._notify(key, self.objects.pop(key), None)
 
     async def is_deleting(self, path: ResourceType, name: str) -> bool:
         return (await self.get(path, name)).deleting
@@ -165,12 +166,98 @@ class MemoryApi(KubeClient):
         return stored
 
     def _store(self, path: ResourceType, body: dict[str, Any]) -> Object:
-        version = str(next(self._versions))
+        version = next(self._versions)
         now = self.server_time.isoformat(timespec="seconds").replace("+00:00", "Z")
         metadata = {"uid": f"uid-{version}", "creationTimestamp": now, **body["metadata"], "resourceVersion": version}
         stored = {**body, "metadata": metadata}
         key = path.plural, metadata.get("namespace", ""), metadata["name"]
         before, self.objects[key] = self.objects.get(key), stored
-        if self.watcher:
-            self.watcher(Object(before) if before else None, Object(deep_copy(stored)))
+        self._notify(key, before, stored)
         return Object(deep_copy(stored))
+
+    def _notify(self, _key: StorageKey, before: dict[str, Any] | None, after: dict[str, Any] | None, /) -> None:
+        if self.watcher:
+            self.watcher(Object(before) if before else None, Object(deep_copy(after)) if after else None)
+
+
+class ScratchApi(MemoryApi):
+    """The API of a dry run. It reads each object once from a cluster, if there is one, and keeps writes in memory.
+
+    An object must be read before it is written. Its clock is that of the cluster, plus the time that was skipped.
+    """
+
+    is_persistent = False
+
+    def __init__(self, cluster: KubeClient | None) -> None:
+        super().__init__()
+        self._cluster = cluster
+        self._versions = (f"scratch-{each}" for each in itertools.count(1))
+        self._skipped = timedelta()
+        self._known: dict[StorageKey, Object | None] = {}
+        self._index = defaultdict[tuple[str, str], dict[StorageKey, None]](dict)
+        self._listed: set[tuple[str, str | None, str | None]] = set()
+
+    @property
+    def server_time(self) -> datetime:
+        return (self._cluster.server_time if self._cluster else utc_now()) + self._skipped
+
+    def skip(self, time: timedelta) -> None:
+        """Advance the clock, so that a wait ends."""
+        self._skipped += time
+
+    async def is_deleting(self, path: ResourceType, name: str) -> bool:
+        return await self._cluster.is_deleting(path, name) if self._cluster else False
+
+    async def get(self, path: ResourceType, name: str, namespace: str | None = None) -> Object:
+        key = path.plural, namespace or "", name
+        if self._cluster and key not in self._known and not self._is_listed(path, namespace, None):
+            try:
+                self._add_stored(path, await self._cluster.get(path, name, namespace))
+            except NotFound:
+                self._known.setdefault(key, None)
+        if (found := self._known.get(key)) is None:
+            raise NotFound(404, "NotFound", f"{path.plural} {name!r} not found")
+        return found
+
+    async def list(
+        self, path: ResourceType, namespace: str | None = None, *, label_selector: str | None = None, **_: Any
+    ) -> AsyncGenerator[Page, None]:
+        """Yield one page. `label_selector` must have the form `label=value`."""
+        if self._cluster and not self._is_listed(path, namespace, label_selector):
+            for each in await self._cluster.list_all(path, namespace, label_selector=label_selector):
+                self._add_stored(path, each)
+            self._listed.add((path.plural, namespace, label_selector))
+        found = (self._known[key] for key in self._index[path.plural, label_selector or ""])
+        yield Page(tuple(each for each in found if each and namespace in (None, each.namespace)), "1")
+
+    async def create(
+        self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any
+    ) -> Object:
+        with suppress(NotFound):
+            await self.get(path, body["metadata"]["name"], namespace)
+        return await super().create(path, body, namespace)
+
+    def _is_listed(self, path: ResourceType, namespace: str | None, selector: str | None) -> bool:
+        return any(
+            (path.plural, *each) in self._listed for each in itertools.product((None, namespace), (None, selector))
+        )
+
+    def _add_stored(self, path: ResourceType, stored: Object) -> None:
+        if (key := (path.plural, stored.namespace, stored.name)) not in self._known:
+            self.objects[key] = dict(stored.raw)
+            self._notify(key, None, self.objects[key])
+
+    def _notify(self, key: StorageKey, _before: dict[str, Any] | None, after: dict[str, Any] | None, /) -> None:
+        old, new = self._known.get(key), Object(after) if after else None
+        self._known[key] = new
+        for selector in _selectors(old):
+            self._index[key[0], selector].pop(key)
+        for selector in _selectors(new):
+            self._index[key[0], selector][key] = None
+        if self.watcher:
+            self.watcher(old, new)
+
+
+def _selectors(stored: Object | None) -> list[str]:
+    """Return the selectors that match an object. The empty one matches all."""
+    return ["", *(f"{label}={value}" for label, value in stored.labels.items())] if stored else []

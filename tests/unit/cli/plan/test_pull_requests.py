@@ -36,7 +36,7 @@ def rig(monkeypatch: pytest.MonkeyPatch) -> ReconcilerRig:
         ["CREATE ROLE R", "GRANT CREATE DATABASE, CREATE ROLE, CREATE USER, RESOLVE ALL ON ACCOUNT TO ROLE R"]
     )
     monkeypatch.setattr(KubeClient, "from_environment", lambda _context=None: rig.kube)
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: rig.client())
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: rig.client())
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
     monkeypatch.setenv("SNOWFLAKE_PASSWORD", "password")
     return rig
@@ -203,7 +203,7 @@ def test_requests_are_shared_and_concurrent(rig: ReconcilerRig, monkeypatch: pyt
         running.append(running[-1] - 1)
         return await connection.execute(statement, tag)
 
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: InterceptedClient(rig, execute, monotonic))
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: InterceptedClient(rig, execute, monotonic))
     rig.kube.before_request = lambda _verb, plural, _name: requests.update([plural])
     assert plan(roles)[1] == 0
     # The undeclared grants of each role take three listings.

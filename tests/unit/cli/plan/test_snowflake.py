@@ -12,6 +12,7 @@ import orjson
 import pytest
 import yaml
 
+from freehold.api.annotations import FINALIZER
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import ObjectProof
@@ -20,7 +21,8 @@ from freehold.kube.objects import SECRETS, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.plan import session
-from freehold_cli.plan.snowflake import DependencyCycleError, topological_levels
+from freehold_cli.plan.output import PlanAction
+from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import CrashPoint, MemorySnowflake
 from tests.unit.cli.cluster import ACCOUNT, CliCluster
 
@@ -31,7 +33,7 @@ IDENTITY = Identity(ACCOUNT, "WAREHOUSE", Name(("W",)))
 def account(monkeypatch: pytest.MonkeyPatch) -> MemorySnowflake:
     """Return the fake account that plans read, and set the login for it in the environment."""
     snowflake = MemorySnowflake(CrashPoint(10**6, done=False))
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: snowflake)
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: snowflake)
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
     monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
     return snowflake
@@ -81,7 +83,10 @@ def create_owned(
     account.add_object(name)
     declared = KINDS[kind]
     status = {"trackedParameters": {}, "account": "ACME.PROD"}
-    cluster.kube.put(declared.resource.path, name.lower(), "a", spec={"name": name, **spec}, status=status)
+    metadata = {"finalizers": [FINALIZER]}
+    cluster.kube.put(
+        declared.resource.path, name.lower(), "a", metadata=metadata, spec={"name": name, **spec}, status=status
+    )
     identity = Identity(ACCOUNT, declared.object_class, Name((name,)))
     record_ownership(cluster, identity, account.rows[name]["created_on"], name.lower(), kind)
 
@@ -219,16 +224,13 @@ def test_change_that_locks_freehold_out_is_denied(
     assert "A ProviderConfig logs in as" in entries[1]["message"]
 
 
-@pytest.mark.parametrize(("owner", "noted"), [("OTHER", True), ("R", False)])
-def test_future_ownership_grant_to_another_role_is_noted(
-    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path, owner: str, noted: bool
-) -> None:
-    account.add_object("D")
-    on = {"grant_on": "SCHEMA", "granted_on": "SCHEMA"}
-    account.content = ({"privilege": "OWNERSHIP", **on, "grant_to": "ROLE", "grantee_name": owner},)
-    (entry,), _ = plan(cluster, tmp_path, manifest("s", "Schema", databaseName="D"))
-    assert entry["action"] == "create"
-    assert any(f"would give the object to role {owner}," in note for note in entry["notes"]) is noted
+@pytest.mark.parametrize(("owner", "action"), [("OTHER", PlanAction.DENY), ("R", PlanAction.CREATE)])
+async def test_future_ownership_grant_to_another_role_is_denied(owner: str, action: PlanAction) -> None:
+    estate = Estate(["CREATE ROLE R", "CREATE ROLE OTHER", "CREATE DATABASE D", "GRANT ALL ON DATABASE D TO ROLE R"])
+    estate.sql(f"GRANT OWNERSHIP ON FUTURE SCHEMAS IN DATABASE D TO ROLE {owner}")
+    (entry,) = await estate.plan({Key("Schema", "n", "s"): {"name": "S", "databaseName": "D"}})
+    assert (entry.action, entry.statements) == (action, ('CREATE SCHEMA "D"."S"',))
+    assert ("is owned by role OTHER because of a future OWNERSHIP grant" in entry.reason) is (owner == "OTHER")
 
 
 @pytest.mark.usefixtures("account")
@@ -259,11 +261,15 @@ def test_usage_error_exits_1(cluster: CliCluster) -> None:
     assert cluster.run("plan").exit_code == 1
 
 
-def test_dependencies_are_ordered_first_and_cycles_raise() -> None:
-    a, b, c = (Key("Database", "n", each) for each in "abc")
-    assert list(topological_levels({a: [b], b: [c], c: []})) == [(c,), (b,), (a,)]
-    with pytest.raises(DependencyCycleError, match="dependency cycle"):
-        list(topological_levels({a: [b], b: [a]}))
+@pytest.mark.usefixtures("account")
+def test_reference_cycle_is_denied(cluster: CliCluster, tmp_path: Path) -> None:
+    def task(name: str, other: str) -> dict[str, Any]:
+        scope = {"databaseName": "D", "schemaName": "S"}
+        return manifest(name, "Task", **scope, sqlStatement="SELECT 1", after=[{"ref": {"name": other}}])
+
+    entries, code = plan(cluster, tmp_path, task("x", "y"), task("y", "x"))
+    assert ([each["action"] for each in entries], code) == (["deny", "deny"], 1)
+    assert "reference cycle" in entries[0]["message"]
 
 
 @pytest.mark.usefixtures("account")

@@ -39,6 +39,7 @@ from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
 from tests.harness.claim_records import offered_token
 from tests.harness.fakes.cnpg.world import PostgresWorld
+from tests.harness.fakes.estate import plan_entries
 from tests.harness.fakes.reconciler import ACCOUNT, build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.permissions import ALLOW_EVERYTHING
@@ -490,10 +491,10 @@ class Installation:
         if new.kind not in KINDS:
             return None
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(session, "SnowflakeClient", lambda _: self.rig.client())
+            patch.setattr(session, "SnowflakeClient", lambda *_, **__: self.rig.client())
             patch.setenv("SNOWFLAKE_USER", "READER")
             patch.setenv("SNOWFLAKE_PASSWORD", "password")
-            return await session.plan_snowflake(self.kube, [new.raw], LOGIN, prune=False, selector=None)
+            return await plan_entries(self.kube, [new.raw], policy=LOGIN)
 
 
 def _key(kind: str, qualified_name: str) -> Key:
@@ -586,7 +587,7 @@ async def test_cli_notes_a_privileged_role_and_still_checks_the_claim() -> None:
 async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: pytest.MonkeyPatch) -> None:
     site = Installation(CASES["second owner"])
     await site.apply(*A_DATABASE[0])
-    monkeypatch.setattr("freehold_cli.plan.snowflake.check_admission", AsyncMock(return_value=None))
+    monkeypatch.setattr("freehold_cli.plan.snowflake.admit_change", AsyncMock(return_value=[]))
     new = Object({"kind": "Database", "metadata": {"name": "x", "namespace": "n"}, "spec": DATABASE})
     (entry,) = await site.plan(new) or ()
     assert entry.action is PlanAction.DENY

@@ -12,6 +12,7 @@ from freehold.catalog.resolve import resolve_holder
 from freehold.claims.model import CLAIM, Claim, Holder, new_claim
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import AlreadyExists, Conflict, NotFound
+from freehold.kube.memory import ScratchApi
 from tests.harness.fakes.memory_kube import MemoryKube
 
 FIRST, SECOND = (
@@ -33,7 +34,7 @@ async def scratch() -> AsyncIterator[ClaimStore]:
     store = ClaimStore(kube, resolve_holder)
     await store.create(STORED)
     before = deepcopy(kube.objects)
-    yield store.in_memory()
+    yield ClaimStore(ScratchApi(kube), resolve_holder)
     assert kube.objects == before
 
 
@@ -82,8 +83,3 @@ async def test_outdated_write_conflicts(scratch: ClaimStore, stored: Claim) -> N
         await scratch.replace(stored, stored.spec)
     with pytest.raises(Conflict):
         await scratch.delete(stored)
-
-
-async def test_reconciles_of_a_longer_run_share_their_writes(scratch: ClaimStore) -> None:
-    created = await scratch.in_memory().create(NEW)
-    assert await scratch.in_memory().read(NEW.name) == created

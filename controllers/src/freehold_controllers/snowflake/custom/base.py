@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TypeVar
 
 from pydantic import ValidationError
@@ -18,9 +19,11 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity
 from freehold.base.large_inputs import without_blocking
+from freehold.catalog.resolve import claim_store
 from freehold.claims.model import Holder
 from freehold.claims.succession import Requester
 from freehold.custom_kind import CustomKind
+from freehold.kube.memory import ScratchApi
 from freehold.kube.objects import Key, Object
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
@@ -128,7 +131,10 @@ class CustomReconciler(Reconciler[ReconcileContext]):
         return self.custom_kind.resource.path
 
     def begin(self, resource: Object, _not_before: float) -> ReconcileContext:
-        return ReconcileContext(self._deps.for_reconcile(), self.custom_kind, resource)
+        deps = self._deps
+        if deps.read_only:
+            deps = replace(deps, store=claim_store(ScratchApi(deps.kube)))
+        return ReconcileContext(deps, self.custom_kind, resource)
 
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
         return explain_error(error, self.custom_kind.name, ctx.resource)

@@ -65,10 +65,10 @@ from freehold_controllers.common.status import (
     stays_ready,
 )
 from freehold_controllers.runtime.worker import Forget, PauseGroup, ReconcileOutcome, Result, RetryableError
+from freehold_controllers.snowflake.dry_run.read_only import read_only_finalizer_result
 from freehold_controllers.snowflake.managed.connector import config_revision
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
-from freehold_controllers.snowflake.managed.read_only import read_only_finalizer_result
 
 
 class ProtectionError(Exception):

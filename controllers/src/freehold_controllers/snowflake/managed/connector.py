@@ -18,8 +18,10 @@ from freehold.base.clock import monotonic
 from freehold.claims.model import Account
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.credentials import KeyPair
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
+from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.provider.authentication import secret_name
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec, ProviderConfigStatus, parse_duration
 from freehold.snowflake.provider.login_policy import LoginPolicy
@@ -36,6 +38,12 @@ class VerifiedLogin:
     role: str
     account: Account
     user: str = ""
+
+    @property
+    def current(self) -> CurrentLogin:
+        """The user and key that a statement must not lock out."""
+        credential = self.settings.credential
+        return CurrentLogin(self.user, credential.fingerprint if isinstance(credential, KeyPair) else None)
 
     def acting_as(self, role: str | None) -> VerifiedLogin:
         """Return this login with another role. None keeps the current role."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Self
 
@@ -244,10 +244,6 @@ class Dependencies(CommonDependencies):
             registries=lambda: self.registry.declarations,
         )
 
-    def for_reconcile(self) -> Dependencies:
-        """Return the dependencies of one reconcile. In ReadOnly mode, its writes to claims stay in memory."""
-        return replace(self, store=self.store.in_memory()) if self.read_only else self
-
     def getter_for(self, dependent: Key) -> ResourceGetter:
         """Return a getter that reads from the cache and enqueues `dependent` when the object changes.
 
@@ -332,7 +328,7 @@ class Dependencies(CommonDependencies):
             managed.spec if details else None,
             require_active=self.require_active,
             check_registry=lambda each: self.registry.authorize(_claim_on(each, managed, login)),
-            user=role_login.user,
+            login=role_login.current,
             logins=lambda: account_logins(self.protected_configs(managed), login.account.key),
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),
             touched=lambda: () if managed.object.deleting else touched_objects(managed.spec, {}),

@@ -29,7 +29,9 @@ from freehold.base.large_inputs import without_blocking
 from freehold.catalog import reservations
 from freehold.claims.model import CLAIM, ClaimSpec, CreateAttempt, CreatedFields
 from freehold.kube.objects import Key
+from freehold.snowflake.client.effects import Created, Dropped
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
@@ -154,7 +156,7 @@ async def _attempt_create(
         await handle.record_failed_attempt(previous_attempt)
         return observed
     try:
-        await client.execute(statement)
+        await client.execute(statement, Created(client.kind, client.target, spec, client.role))
     except ReconcileError as error:
         if error.reason is Reason.NOT_ALLOWED_BY_OWNER:
             # Nothing was sent, so an object that appears later is not from this attempt.
@@ -332,7 +334,8 @@ async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step
     if step.claims is None:
         await client.run_step(step)
     elif related := await handle.acquire_related(*step.claims):
-        await client.run_step(step)
+        kind = next(each for each in KINDS.values() if each.object_type == step.claims[0])
+        await client.run_step(step, Dropped(kind, kind.target(step.claims[1])))
         # Keep the claim after an error. The statement may still be running, and ends before the claim goes stale.
         await related.release()
     else:

@@ -60,7 +60,6 @@ from freehold_controllers.snowflake.managed.handlers.removal import (
     keeps_claim,
     removing,
 )
-from freehold_controllers.snowflake.managed.read_only import read_only_finalizer_result
 from freehold_controllers.snowflake.registry.takeover import check_removal
 
 Remove = Callable[[Sequence[Claim]], Awaitable[None]]
@@ -87,8 +86,6 @@ async def delete(deps: Dependencies, managed: ManagedResource, remove: Remove, b
         if not listed or not await current.are_all(managed.holder, listed):
             listed = await deps.store.list_naming(managed.holder)
             await _remove_batch(deps, managed, listed, remove, batch_size)
-    if deps.read_only:
-        raise ReconcileError.of(read_only_finalizer_result())
     # The cache of a new process may not show the reservations yet.
     await release_reservations(deps, managed, listed=listed)
 
@@ -123,7 +120,7 @@ async def sort_removed(
 
     async def sort(claim: Claim) -> RemovedClaim | None:
         async with removing(ctx.deps, managed.object, claim, ctx.removal_waits):
-            await check_removal(ctx.deps.registry, managed.object, claim.spec, read_only=ctx.deps.read_only)
+            await check_removal(ctx.deps.registry, managed.object, claim.spec)
             removed, decision = await _decide_removal(ctx, handler, managed, claim)
             if isinstance(decision, Release | TransferClaim | Blocked):
                 await removed.finish(decision)
@@ -197,7 +194,7 @@ async def settle_rename(deps: Dependencies, managed: ManagedResource, held: Iter
 def _await_predecessors(deps: Dependencies, managed: ManagedResource, inputs: ReconcileInput) -> None:
     """Raise `ReconcileError` while another terminating resource of the namespace needs this one, for a limited time."""
     resource, started = managed.object, inputs.claim is not None and inputs.claim.lifecycle.dropping
-    if resource.deleted is None or deps.read_only or started or only_disables(inputs):
+    if resource.deleted is None or started or only_disables(inputs):
         return
     config = deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
     end, now = resource.deleted + grace_period(config) + wait_limit(resource), deps.now
@@ -216,7 +213,7 @@ def _check_registry_untouched(deps: Dependencies, managed: ManagedResource, iden
 
 async def _follow_column(deps: Dependencies, managed: ManagedResource, claim: Claim) -> Claim | None:
     """Move the claim of a binding whose column was renamed, and return it. Return None if it stays."""
-    name = None if deps.read_only else await column_renames.declared_rename(deps.store, claim.spec.identity.identity)
+    name = await column_renames.declared_rename(deps.store, claim.spec.identity.identity)
     if name is None or not await (await client_for_claim(deps, managed, claim.spec)).lacks_column():
         return None
     # If another resource has claimed the new column, the binding is left to it.
@@ -236,7 +233,7 @@ async def _await_successor(
     """
     identity = handle.spec.identity.identity
     deps.tracker.track(managed.key, Key(CLAIM.kind, "", identity.hash))
-    if not deps.read_only and (period := grace_period(await deps.store.get(PROVIDER_CONFIG.path, *managed.provider))):
+    if period := grace_period(await deps.store.get(PROVIDER_CONFIG.path, *managed.provider)):
         end = await removed_at(deps, managed, handle) + period
         if waiting := check_grace_period(inputs, end, deps.now):
             # The claim was read before it was tracked, so no event reports a successor that took it in between.

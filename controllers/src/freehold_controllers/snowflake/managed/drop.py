@@ -35,6 +35,7 @@ from freehold.claims.store import ClaimLister
 from freehold.kube.errors import Conflict, Forbidden, NotFound
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.snowflake.client import error_codes
+from freehold.snowflake.client.effects import Created, Disabled, Dropped
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
@@ -53,7 +54,7 @@ from freehold.snowflake.planner.decide_deletion import (
     recent_drops,
     retention_reason,
 )
-from freehold.snowflake.planner.state import Absence, Disable, ReconcileInput, Release
+from freehold.snowflake.planner.state import Absence, Disable, ReconcileInput, Recreate, Release
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.dependencies import holder_key
@@ -176,6 +177,7 @@ async def disable(
     try:
         with client.explain_owner_errors(observed):
             await client.run_steps((Step(statement),), observed)
+        await client.snowflake.record(client.settings, Disabled(client.kind, client.target), client.tag)
     except (ReconcileError, SnowflakeError) as error:
         cause = error if isinstance(error, SnowflakeError) else error.__cause__
         if not isinstance(cause, SnowflakeError) or cause.outcome_known:
@@ -217,7 +219,7 @@ async def remove_blocking_references(
 
 
 def _lockout_blocker(client: ExternalClient, inputs: ReconcileInput) -> Blocked | None:
-    users = {client.user, *(each.user for each in client.logins())}
+    users = {client.login.user, *(each.user for each in client.logins())}
     return decide_deletion.check_drop_lockout(inputs.kind, inputs.target, users)
 
 
@@ -303,17 +305,17 @@ async def drop(
     handle: ClaimHandle,
     client: ExternalClient,
     observed: Observation,
-    statement: Literal["DROP", "RECREATE"] = "DROP",
+    recreate: Recreate | None = None,
 ) -> Observation | Absence:
     """Send a plain DROP for the instance `observed`, and return the state observed afterward.
 
-    The claim's proof of ownership must match `observed`. `statement` is RECREATE if a CREATE of the same name follows.
+    The claim's proof of ownership must match `observed`. `recreate` is set if a CREATE of the same name follows.
 
     Raises:
         ReconcileError: The hourly drop cap is reached, a child resource has appeared, or the statement had no effect.
         SnowflakeError: The DROP failed and the intent was cleared, or its outcome is unknown and the intent remains.
     """
-    reserved_at = await begin_drop(deps, managed, handle, statement)
+    reserved_at = await begin_drop(deps, managed, handle, "RECREATE" if recreate else "DROP")
     if changed := await check_unchanged(deps, managed, handle, client, observed, reserved_at):
         return changed
     try:
@@ -321,9 +323,7 @@ async def drop(
             await client.run_step(step)
         async with _prepared_for_drop(managed, client, handle):
             with client.explain_owner_errors(observed):
-                await client.execute(
-                    preflight.build_delete_statement(client, managed.spec, observed, force=managed.force_destroy)
-                )
+                await _send_removal(managed, client, observed, recreate)
     except SnowflakeError as error:
         if not error.outcome_known:
             raise
@@ -344,6 +344,18 @@ async def drop(
     await finish_drop(deps, managed, handle, client)
     # The successful DROP proves that this object instance is gone.
     return Absence.PROVED if after is None else after
+
+
+async def _send_removal(
+    managed: ManagedResource, client: ExternalClient, observed: Observation, recreate: Recreate | None
+) -> None:
+    """Drop an object, unbind a binding or revert an ownership transfer."""
+    kind, target = client.kind, client.target
+    if reverted := kind.revert_spec(managed.spec, client.role):
+        await client.execute(kind.build_create(target, reverted), Created(kind, target, reverted, client.role))
+    else:
+        statement = kind.build_drop(target, observed.row, force=managed.force_destroy)
+        await client.execute(statement, Dropped(kind, target, recreate.diffs if recreate else ()))
 
 
 async def begin_drop(
@@ -398,11 +410,6 @@ async def finish_drop(
     status.warn_dangling_references(deps, managed, client.target)
     if managed.force_destroy:
         await delete_released_claims(deps, handle)
-
-
-async def plan_drop(managed: ManagedResource, client: ExternalClient, observed: Observation) -> list[Sql]:
-    """Return the statements that would drop the object, in order."""
-    return await preflight.plan_drop(client, managed.spec, observed, managed.tracked or {}, force=managed.force_destroy)
 
 
 @asynccontextmanager

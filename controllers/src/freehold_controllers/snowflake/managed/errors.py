@@ -149,19 +149,9 @@ async def try_all(
 
 
 def merge_failures(failures: Sequence[ReconcileError | SnowflakeError]) -> ReconcileError | SnowflakeError:
-    """Return the failure to report, with the plans of all failures combined.
+    """Return the failure to report.
 
     The first real error is preferred, because failing operations can use up every slice of the unfinished work. Then
-    comes the first wait, unfinished work or ReadOnly result with a plan.
+    comes the first wait or unfinished work.
     """
-    first = min(failures, key=_failure_rank)
-    plan = tuple(each for failure in failures if isinstance(failure, ReconcileError) for each in failure.plan)
-    return replace(first, plan=plan) if isinstance(first, ReconcileError) else first
-
-
-def _failure_rank(failure: ReconcileError | SnowflakeError) -> int:
-    if isinstance(failure, ReconcileError) and failure.retry_after:
-        return 1
-    if not isinstance(failure, ReconcileError) or failure.reason is not Reason.READ_ONLY:
-        return 0
-    return 1 if failure.plan else 2
+    return min(failures, key=lambda each: isinstance(each, ReconcileError) and bool(each.retry_after))

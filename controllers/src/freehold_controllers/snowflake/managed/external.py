@@ -18,7 +18,7 @@ from freehold.base.clock import monotonic
 from freehold.base.identifiers import InvalidName
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt, ObjectProof
-from freehold.snowflake.client.credentials import KeyPair
+from freehold.snowflake.client.effects import Effect
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, before_write
 from freehold.snowflake.model.capabilities import CurrentLogin
@@ -69,7 +69,7 @@ class ExternalClient(Observer):
         require_active: Raises if another process may be working on the same object.
         check_registry: Raises `RegistryRefused` unless the registry, if there is one, allows a write to a target.
         check_consent: Raises `ReconcileError` if another namespace's consent to a write has ended.
-        user: Exact name of the Snowflake user.
+        login: The login that the statements must not break.
         privileges: Account privileges that the spec needs, for the remedy of a permission error.
         touched: Returns the other objects that the spec names, for the same purpose.
         lock_logins: Returns the lock on changes that could break a login to the account. All replicas share it.
@@ -79,17 +79,11 @@ class ExternalClient(Observer):
     require_active: Callable[[], None] = field(kw_only=True)
     check_registry: Callable[[Target], Awaitable[None]] = field(default=_allow, kw_only=True)
     check_consent: Callable[[], Awaitable[object]] | None = field(default=None, kw_only=True)
-    user: str = field(default="", kw_only=True)
+    login: CurrentLogin = field(default=CurrentLogin(""), kw_only=True)
     privileges: frozenset[str] = field(default=frozenset(), kw_only=True)
     touched: Callable[[], tuple[TouchedObject, ...]] = field(default=tuple, kw_only=True)
     lock_logins: Callable[[], AbstractAsyncContextManager[object]] = field(default=nullcontext, kw_only=True)
     max_duration: timedelta = field(default=timedelta(0), kw_only=True)
-
-    @property
-    def login(self) -> CurrentLogin:
-        """The login that the statements must not break."""
-        credential = self.settings.credential
-        return CurrentLogin(self.user, credential.fingerprint if isinstance(credential, KeyPair) else None)
 
     @asynccontextmanager
     async def reviewed(self, spec: SnowflakeSpec | None, diffs: tuple[FieldDiff, ...] = ()) -> AsyncIterator[None]:
@@ -111,14 +105,14 @@ class ExternalClient(Observer):
         if self.check_consent:
             await self.check_consent()
 
-    async def execute(self, statement: Sql) -> None:
-        """Execute a write statement."""
+    async def execute(self, statement: Sql, effect: Effect | None = None) -> None:
+        """Execute a write statement. A dry run needs the `effect` of one that later reads depend on."""
         with before_write():
             await self.authorize()
         timeout = self.kind.statement_timeout
         try:
             await self.snowflake.execute(
-                self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active
+                self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active, effect=effect
             )
         except SnowflakeError as error:
             await self._add_remedy(statement, error)
@@ -251,15 +245,15 @@ class ExternalClient(Observer):
         # A listing that failed proves nothing, so it also skips the step.
         return not any(await preflight.run_listings(self, step.only_if_empty))
 
-    async def run_step(self, step: Step) -> None:
+    async def run_step(self, step: Step, effect: Effect | None = None) -> None:
         """Execute a step and wait for its effect. Raise `ReconcileError` if the effect does not appear in time."""
         try:
-            await self.execute(step.statement)
+            await self.execute(step.statement, effect)
         except SnowflakeError as error:
             if not (step.ignored_error and step.ignored_error.matches(error.number, error.message)):
                 raise
             _log.info("%s: ignoring expected error: %s", self.target, error)
-        if step.wait_for:
+        if step.wait_for and not self.snowflake.is_dry_run:
             await self._wait_for_column(*step.wait_for)
 
     async def _wait_for_column(self, column: str, value: str) -> None:

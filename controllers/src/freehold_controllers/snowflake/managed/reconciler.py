@@ -7,7 +7,7 @@ in `freehold.snowflake.planner` make the decisions.
 - Objects and attachments: `handlers/objects.py`. Ownership transfers: `handlers/transfers.py`. Grants: `grants/`.
 - Roles and their undeclared grants: `grants/roles.py`.
 - Crash during CREATE: `create.py` records the attempt in the claim, and `planner/decide.py` recognizes its result.
-- ReadOnly mode: `Dependencies.for_reconcile` keeps the writes to claims in memory, and `record` replaces `apply`.
+- ReadOnly mode and `freehold plan`: `../dry_run/` runs these steps on dependencies that write nothing.
 - Renames: `rename.py`.
 - Resources that a resync skips: `resync/`.
 - Other clusters: `ExternalClient.execute` asks `registry/guard.py` before every write.
@@ -34,6 +34,7 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Depth
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.decide import check_paused
 from freehold_controllers.common import finalizers
@@ -60,7 +61,6 @@ from freehold_controllers.snowflake.managed.handlers.interface import Handler, H
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler
 from freehold_controllers.snowflake.managed.handlers.transfers import TransferHandler
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.resync.check import settled_inputs
 from freehold_controllers.snowflake.managed.resync.history import ReconcileHistory
 from freehold_controllers.snowflake.managed.resync.scheduler import ResyncScheduler
@@ -106,7 +106,7 @@ async def reconcile(ctx: ReconcileContext, handler: Handler[Any]) -> None:
 
     # 5. Apply. After a crash, the claims lead the next reconcile to the same plan or to the rest of it.
     if resource.observe_only:
-        result = await record(plan)
+        result = replace(await plan.observe(), fingerprint=None)
     else:
         result = await _apply(ctx, handler, plan, leaving.failures)
 
@@ -162,14 +162,13 @@ async def _claim(
         return Held(resource), ()
     deps, writer = ctx.deps, ctx.writer
     identities = prepare.verified_identities(resource.resolved, resource.login)
-    takeover = await check_resource(deps.registry, resource.managed.object, identities, read_only=deps.read_only)
+    takeover = await check_resource(deps.registry, resource.managed.object, identities)
     managed = replace(resource.managed, takeover=takeover)
     resource = replace(resource, managed=managed)
     await rename.check_names(deps, managed, identities)
     # Add the finalizer first, so that a crash cannot leak a claim.
-    if not deps.read_only:
-        path, shard = managed.kind.resource.path, shard_annotation(writer.resource)
-        writer.resource = await finalizers.add(deps.kube, path, writer.resource, deps.manager, annotations=shard)
+    path, shard = managed.kind.resource.path, shard_annotation(writer.resource)
+    writer.resource = await finalizers.add(deps.kube, path, writer.resource, deps.manager, annotations=shard)
     claims = await handler.claim(resource, identities)
     await _confirm_declared(deps, managed, claims.handles)
     if inherited := await _inherit_tracked_fields(ctx, claims.handles):
@@ -189,7 +188,7 @@ async def _release_all(ctx: ReconcileContext, managed: ManagedResource) -> None:
     writer.report_ignored_access(None)
     await release_reservations(deps, managed)
     # Release the claims before the finalizer. After a crash, the next reconcile finds none and continues.
-    if not deps.read_only and not holds_nothing(deps, managed) and await release_claims(deps, managed):
+    if not holds_nothing(deps, managed) and await release_claims(deps, managed):
         writer.resource = await finalizers.remove(deps.kube, managed.kind.resource.path, writer.resource, deps.manager)
 
 
@@ -204,7 +203,7 @@ async def _confirm_declared(deps: Dependencies, managed: ManagedResource, handle
 
 
 async def _inherit_tracked_fields(ctx: ReconcileContext, handles: Sequence[ClaimHandle]) -> Mapping[str, str] | None:
-    """Move the fields that only the claims record to the status, except in ReadOnly mode.
+    """Move the fields that only the claims record to the status.
 
     Return all tracked fields, or None if none was inherited.
     """
@@ -216,32 +215,25 @@ async def _inherit_tracked_fields(ctx: ReconcileContext, handles: Sequence[Claim
     tracked = created if writer.tracked is None else writer.tracked
     for handle in inherited:
         tracked = handle.spec.lifecycle.with_applied(tracked)
-    if not ctx.deps.read_only:
-        await writer.write_fields(tracked_parameters=tracked)
-        # If the status is lost later, outdated fields must not make the rest of the spec look like an edit.
-        for handle in handles:
-            await handle.update_lifecycle(applied=None, created_fields=None)
+    await writer.write_fields(tracked_parameters=tracked)
+    # If the status is lost later, outdated fields must not make the rest of the spec look like an edit.
+    for handle in handles:
+        await handle.update_lifecycle(applied=None, created_fields=None)
     return tracked
 
 
 async def _apply(
     ctx: ReconcileContext, handler: Handler[Any], plan: Plan, failures: Sequence[ReconcileError | SnowflakeError]
 ) -> PlanResult:
-    """Apply a plan, or record it in ReadOnly mode. Then raise the `failures` of the claims that are not in the plan."""
+    """Apply a plan. Then raise the `failures` of the claims that are not in the plan."""
     ctx.removal_attempted = True
-    carry_out = record if ctx.deps.read_only else handler.apply
-    results, own = await try_all([partial(carry_out, plan)])
+    results, own = await try_all([partial(handler.apply, plan)])
     # The other failures recur in each slice. Reporting them would delay the remaining slices.
     if own and ctx.deps.work.of(ctx.writer.resource).unfinished:
         raise own[0]
     if own or failures:
         raise merge_failures([*own, *failures])
     return results[0]
-
-
-async def record(plan: Plan) -> PlanResult:
-    """Take the place of `Handler.apply`. Raise `ReconcileError` with the statements of a plan that has any."""
-    return replace(await Recorder().run(plan.preview), fingerprint=None)
 
 
 async def _remove_withdrawn(ctx: ReconcileContext, blocked: Blocked) -> Blocked:
@@ -284,43 +276,46 @@ def _handler(ctx: ReconcileContext) -> Handler[Any]:
     return handler_for(KINDS[ctx.writer.resource.kind])(ctx)
 
 
-class ManagedReconciler(Reconciler[ReconcileContext]):
-    """Entry point for the resources of Snowflake kinds."""
+class ResourceReconciler(Reconciler[ReconcileContext]):
+    """Reconciles the resources of Snowflake kinds, and remembers nothing about earlier reconciles.
+
+    Attributes:
+        depth: Observation depth for an unchanged spec.
+    """
+
+    depth: Depth = "deep"
 
     def __init__(self, deps: Dependencies) -> None:
         super().__init__(deps, read_only=deps.read_only)
         self._deps = deps
-        self._history = ReconcileHistory(deps.connector)
-        self.resync = ResyncScheduler(deps, self._history, handler_for)
 
-    async def reconcile(self, ctx: ReconcileContext) -> Result:
+    async def reconcile_steps(self, ctx: ReconcileContext) -> None:
+        """Do the work of `reconcile`."""
         await rename.follow_renames(ctx.deps, ctx.writer.resource)
         await _settle_rename(ctx)
         await reconcile(ctx, _handler(ctx))
-        # Some objects have no deeper observation than their listings.
-        result = self._history.record_success(ctx.writer.resource, deep=ctx.observed_deep or ctx.depth == "deep")
-        if ctx.timers:
-            remaining = max(min(ctx.timers), timedelta(seconds=1))
-            return Result(interval=min(remaining, result.interval or _MAX_TIMER_INTERVAL))
-        return replace(result, resync=ctx.writer.resync.record is None)
 
-    async def finalize(self, ctx: ReconcileContext) -> Result:
+    async def finalize_steps(self, ctx: ReconcileContext) -> None:
+        """Do the work of `finalize`."""
         resource, handler = ctx.writer.resource, _handler(ctx)
         ctx.writer.name = ctx.writer.stored.fully_qualified_name or resource.name
         await rename.follow_renames(ctx.deps, resource)
         managed = ManagedResource.parse(resource, KINDS[resource.kind])
         await delete.delete(ctx.deps, managed, partial(_remove, ctx, handler, managed), handler.removal_batch)
-        return self._history.record_success(resource, deep=False)
+
+    async def reconcile(self, ctx: ReconcileContext) -> Result:
+        await self.reconcile_steps(ctx)
+        return Result()
+
+    async def finalize(self, ctx: ReconcileContext) -> Result:
+        await self.finalize_steps(ctx)
+        return Result()
 
     def resource_type(self, key: Key) -> ResourceType:
         return KINDS[key.kind].resource.path
 
     def begin(self, resource: Object, not_before: float) -> ReconcileContext:
-        deps, history = self._deps.for_reconcile(), self._history
-        check_shard(resource)
-        history.record_start(resource)
-        writer, depth = ManagedStatusWriter(deps, resource), history.choose_depth(resource)
-        return ReconcileContext(deps, writer, depth, not_before, history.non_converging_hash(resource.key))
+        return ReconcileContext(self._deps, ManagedStatusWriter(self._deps, resource), self.depth, not_before, None)
 
     def explain(self, ctx: ReconcileContext, error: Exception) -> Blocked | None:
         if isinstance(error, InvalidName):
@@ -328,10 +323,9 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         return explain_error(error, ctx.writer, ctx.writer.resource)
 
     async def report_blocked(self, ctx: ReconcileContext, blocked: Blocked) -> None:
-        self._history.record_blocked(ctx.writer.resource.key, blocked, ctx.writer.applied_hash)
         await ctx.writer.report_blocked(blocked)
 
-    async def after_failure(self, ctx: ReconcileContext, blocked: Blocked) -> Blocked:
+    async def after_failure(self, ctx: ReconcileContext, blocked: Blocked, /) -> Blocked:
         deps, resource = ctx.deps, ctx.writer.resource
         ctx.writer.settled = ctx.writer.resync.record = None
         await release_if_denied(deps, resource, blocked)
@@ -341,8 +335,44 @@ class ManagedReconciler(Reconciler[ReconcileContext]):
         return await _remove_withdrawn(ctx, blocked)
 
     async def _run(self, resource: Object, ctx: ReconcileContext) -> ReconcileOutcome:
+        with self._deps.work.slice(resource.key):
+            return await super()._run(resource, ctx)
+
+
+class ManagedReconciler(ResourceReconciler):
+    """Entry point of a controller for the resources of Snowflake kinds. It also schedules their resyncs."""
+
+    def __init__(self, deps: Dependencies) -> None:
+        super().__init__(deps)
+        self._history = ReconcileHistory(deps.connector)
+        self.resync = ResyncScheduler(deps, self._history, handler_for)
+
+    async def reconcile(self, ctx: ReconcileContext) -> Result:
+        await self.reconcile_steps(ctx)
+        # Some objects have no deeper observation than their listings.
+        result = self._history.record_success(ctx.writer.resource, deep=ctx.observed_deep or ctx.depth == "deep")
+        if ctx.timers:
+            remaining = max(min(ctx.timers), timedelta(seconds=1))
+            return Result(interval=min(remaining, result.interval or _MAX_TIMER_INTERVAL))
+        return replace(result, resync=ctx.writer.resync.record is None)
+
+    async def finalize(self, ctx: ReconcileContext) -> Result:
+        await self.finalize_steps(ctx)
+        return self._history.record_success(ctx.writer.resource, deep=False)
+
+    def begin(self, resource: Object, not_before: float) -> ReconcileContext:
+        history = self._history
+        check_shard(resource)
+        history.record_start(resource)
+        writer, depth = ManagedStatusWriter(self._deps, resource), history.choose_depth(resource)
+        return ReconcileContext(self._deps, writer, depth, not_before, history.non_converging_hash(resource.key))
+
+    async def report_blocked(self, ctx: ReconcileContext, blocked: Blocked) -> None:
+        self._history.record_blocked(ctx.writer.resource.key, blocked, ctx.writer.applied_hash)
+        await super().report_blocked(ctx, blocked)
+
+    async def _run(self, resource: Object, ctx: ReconcileContext) -> ReconcileOutcome:
         with (
-            self._deps.work.slice(resource.key),
             self.resync.reconciling(resource, ctx.writer.resync, lambda: ctx.writer.resource),
             recording_reads(ctx.reads),
         ):

@@ -40,10 +40,10 @@ from freehold.claims.renames import (
 from freehold.claims.reverts import find_revert, had_name, is_name_owned
 from freehold.kube.conditions import STALLED, is_current
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.effects import Renamed
 from freehold.snowflake.client.errors import SnowflakeError, before_write
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.observer.dry_run import dry_run_rename
 from freehold.snowflake.observer.renamed import with_new_name
 from freehold.snowflake.planner.decide import Decision
 from freehold.snowflake.planner.decide_deletion import grace_period
@@ -75,7 +75,6 @@ from freehold_controllers.snowflake.managed.claims import acquire_one, list_clai
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.read_only import read_only_result
 
 _MISSING_REASONS = frozenset({Reason.EXTERNAL_OBJECT_MISSING, Reason.NOT_VISIBLE})
 _MAX_REVERT_DELAY = timedelta(seconds=15)
@@ -96,7 +95,7 @@ async def rename(
     Return the result of `list_claims_if_unknown` if it is still current, otherwise None.
 
     Raises:
-        ReconcileError: The rename is blocked, or planned in ReadOnly mode. Nothing may be created under the new name.
+        ReconcileError: The rename is blocked. Nothing may be created under the new name.
     """
     held = await list_claims_if_unknown(deps, managed, identity.hash)
     if unsettled := [each for each in held if each.spec.rename and each.spec.identity.account.key == identity.account]:
@@ -126,12 +125,7 @@ async def rename(
     target = await _acquire_new_name(deps, managed, new_claim(identity, account_name, managed.holder))
     source = source or await acquire_one(deps, managed, new_claim(old, account_name, managed.holder))
     await prepare.check_adoption(deps, managed, source.spec)
-    if deps.read_only:
-        plan = await dry_run_rename(client, _build_input(deps, managed, client, source), identity.own_name, new)
-        if plan is not None:
-            raise ReconcileError.of(plan.blocker or read_only_result(plan.statements))
-    else:
-        await _rename_claimed(deps, managed, client, ClaimHandle(deps.store, source), target, new)
+    await _rename_claimed(deps, managed, client, ClaimHandle(deps.store, source), target, new)
     return None
 
 
@@ -282,7 +276,8 @@ async def _send(
         with before_write():
             state = await client.observe_or_absence("shallow")
         if is_owned(_build_input(deps, managed, client, source), state):
-            await client.execute(managed.kind.build_rename(client.target, name))
+            renamed = Renamed(managed.kind, client.target, name)
+            await client.execute(managed.kind.build_rename(client.target, name), renamed)
     except SnowflakeError as error:
         if error.outcome_known:
             deps.in_flight.finish(source.uid, "RENAME")
@@ -302,8 +297,6 @@ async def settle(deps: Dependencies, managed: ManagedResource, claim: Claim, cli
     if (intent := claim.spec.rename) is None:
         return
     identity, name = claim.spec.identity.identity, intent.new_name
-    if deps.read_only:
-        raise ReconcileError(Reason.READ_ONLY, f"ReadOnly mode: the rename to {name!r} is not finished")
     old, new = identity.with_name(intent.old_name), identity.with_name(name)
     await check_not_renaming(deps, managed, old)
     stored = await deps.store.read(old.hash)
@@ -386,8 +379,6 @@ async def follow_column(
         await _track_table(deps, managed, owned)
         name, client = await column_renames.declared_rename(deps.store, owned), client_for(owned.name)
         if await client.lacks_column():
-            if deps.read_only:
-                raise ReconcileError(Reason.READ_ONLY, f"ReadOnly mode: the claim on {owned.fqn} is not moved")
             if name:
                 await move_to_column(deps, managed, claim, name)
             else:

@@ -119,6 +119,15 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """The stored value of the `Property.digest` column, by field name."""
         return self._kind.digests(self.stored.show_output or {})
 
+    def copy_findings(self, dry_run: ManagedStatusWriter) -> None:
+        """Take the name, the drift and the notices from the writer of a dry run, for the next status write."""
+        self.name, self.references, self.drift = dry_run.name, dry_run.references, dry_run.drift
+        self._notices, self.applied_hash = dry_run._notices, dry_run.applied_hash
+
+    async def write_status_of(self, dry_run: ManagedStatusWriter) -> None:
+        """Write the status of a dry run that has found nothing to do. Its inputs name claims that do not exist."""
+        await self._apply(dry_run.stored.model_copy(update={"inputs": None}))
+
     async def record_applied(self, observed: Observation) -> None:
         """Record that an object that is not ready matches the spec.
 
@@ -281,7 +290,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
     def record_event(self, reason: str, message: str, *, type_: EventType = "Normal") -> None:
         """Record an Event on the resource, and count drift corrections."""
-        if reason is Reason.DRIFT_CORRECTED:
+        if reason is Reason.DRIFT_CORRECTED and self._deps.kube.is_persistent:
             self._corrections.inc()
         super().record_event(reason, message, type_=type_)
 

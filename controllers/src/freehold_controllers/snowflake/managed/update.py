@@ -204,7 +204,8 @@ async def resume_suspended(client: ExternalClient, handle: ClaimHandle) -> None:
     if (suspension := kind.suspension) is None:
         return
     # The new owner may already have resumed an object that our role cannot resume.
-    names = () if await grants.find_running_object(client) else handle.spec.lifecycle.suspended
+    is_running = not client.snowflake.is_dry_run and await grants.find_running_object(client)
+    names = () if is_running else handle.spec.lifecycle.suspended
     targets = [kind.target(split(name)) for name in names]
     if len(targets) > 1 and client.target in targets:
         # No member of a graph can be resumed while its root runs, and an earlier attempt may have resumed the root.

@@ -26,7 +26,7 @@ from freehold_controllers.snowflake.registry.guard import RegistryGuard, Registr
 
 
 async def check_resource(
-    guard: RegistryGuard, resource: Object, identities: Sequence[Identity], *, read_only: bool
+    guard: RegistryGuard, resource: Object, identities: Sequence[Identity], *, read_only: bool = False
 ) -> datetime | None:
     """Stop a resource that may not write to its objects, before it claims them. Rebuild the claims that it inherits.
 
@@ -55,7 +55,7 @@ async def check_resource(
     return state.takeover_for(resource.created)
 
 
-async def check_removal(guard: RegistryGuard, resource: Object, claim: ClaimSpec, *, read_only: bool) -> None:
+async def check_removal(guard: RegistryGuard, resource: Object, claim: ClaimSpec, *, read_only: bool = False) -> None:
     """Raise `RegistryRefused` if the installation is fenced, so that its deletions wait for nothing.
 
     In ReadOnly mode no write reaches `authorize`, so any refusal is raised. A registry that is unavailable blocks only

@@ -8,12 +8,12 @@ control privileges" in the Snowflake documentation.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import AsyncGenerator, Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from contextlib import aclosing, contextmanager, suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Self
+from typing import ClassVar, Self
 
 from freehold.base import context, sql
 from freehold.base.clock import monotonic
@@ -23,6 +23,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
 from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
+from freehold.snowflake.client.effects import Effect
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     NOT_VISIBLE_NUMBERS,
@@ -125,6 +126,9 @@ class SnowflakeClient:
         clock: Returns monotonic seconds.
     """
 
+    is_dry_run: ClassVar[bool] = False
+    """True if write statements are only recorded, so that no read shows the result of an ALTER."""
+
     def __init__(
         self,
         installation: str,
@@ -151,6 +155,7 @@ class SnowflakeClient:
         self._show_cache = ShowCache(partial(self._executor.read, tag=None), clock)
         self._live_reads = LiveReads(self._executor)
         self._large_roles: set[str] = set()
+        self._reused_since: float | None = None
         self._storage_hosts: dict[str, set[str]] = {}
         metrics.SESSIONS.set_callback(self._pool.session_counts)
         metrics.BREAKER_STATE.set_callback(
@@ -166,6 +171,11 @@ class SnowflakeClient:
     def reuse_reads(self) -> None:
         """From now on, send each query only once and repeat its result or error. For a command that never writes."""
         self._executor.reuse_reads()
+        self._reused_since = self._clock()
+
+    def view(self, settings: ConnectionSettings) -> Hashable:
+        """Return the key under which the results of a login may be shared. A dry run sees other ones."""
+        return settings
 
     def intercept(self, interceptor: Interceptor) -> None:
         """From now on, pass every statement through `interceptor`, except those that set up a session."""
@@ -187,6 +197,7 @@ class SnowflakeClient:
         *,
         timeout: timedelta | None = None,
         precondition: Callable[[], None] = lambda: None,
+        effect: Effect | None = None,  # noqa: ARG002 - only a dry run needs it
     ) -> StatementResult:
         """Send a statement exactly once. Only the caller knows whether a retry is safe.
 
@@ -195,6 +206,7 @@ class SnowflakeClient:
         Args:
             timeout: A longer time limit than the default, in whole seconds.
             precondition: Called immediately before sending, after any login. Raises to prevent sending.
+            effect: See `record`.
 
         Raises:
             LoginFailed: Nothing was sent.
@@ -203,6 +215,13 @@ class SnowflakeClient:
         """
         effective_timeout = self._effective_timeout(settings, timeout) if timeout else None
         return await self._executor.send(settings, statement, tag, timeout=effective_timeout, precondition=precondition)
+
+    async def record(self, settings: ConnectionSettings, effect: Effect, tag: QueryTag) -> None:
+        """Tell a dry run the effect of the statements that a resource has just sent. Snowflake needs no record."""
+
+    def predicted(self, settings: ConnectionSettings, kind: Kind, target: Target) -> Observation | None:  # noqa: ARG002
+        """Return the state of an object that a dry run has created or altered, which no query shows. Else None."""
+        return None
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
         """Return the rows of a read-only statement. Like `execute`, but retries short-lived failures."""
@@ -249,12 +268,14 @@ class SnowflakeClient:
         """
         if max_age:
             not_before = self._clock() - max_age
+        if self._reused_since is not None:
+            not_before = self._reused_since
         cached = None if not_before is None else await self._cached_row(settings, kind, target, not_before)
         # A cache miss does not prove absence, so query the object directly.
         row = cached or await self._show_row(settings, kind, target, tag)
         if row is None:
             return None
-        observation = Observation(row, cached=cached is not None)
+        observation = Observation(row, cached=cached is not None and self._reused_since is None)
         if reason := kind.unreadable_reason(row):
             return replace(observation, unreadable=reason)
         try:

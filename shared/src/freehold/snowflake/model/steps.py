@@ -26,7 +26,7 @@ class Step:
         only_if_empty: The step is skipped if any of these queries returns rows.
         resumes: The object that this step resumes after an earlier step suspended it. The step runs even if a step in
             between fails, or in the next reconcile if this one is interrupted.
-        claims: (namespace class, name parts) of another affected object, which must be claimed while the step runs.
+        claims: (namespace class, name parts) of another object that the step drops. It is claimed meanwhile.
         undo: Marks a step that detaches a policy for the next step with `removes_columns`. It is sent only if Snowflake
             rejects that step because of a policy. `undo` reverts it if the second attempt fails too.
         removes_columns: The statement may remove columns, which a policy can prevent.

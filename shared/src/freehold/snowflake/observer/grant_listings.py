@@ -130,7 +130,7 @@ class GrantReader:
         # One query lists all members of a role, and SYSADMIN's listing can take minutes.
         objects = [each for each in exact if not each.is_membership]
         is_cheaper = bool(objects) and self.shared.demand.is_high(
-            (self.observer.settings, grantee), objects, self.not_before, _MIN_OBJECTS
+            (self.observer.view, grantee), objects, self.not_before, _MIN_OBJECTS
         )
         listed = GranteeGrants(complete=False)
         if not (needs_listing or is_cheaper):
@@ -161,7 +161,7 @@ class GrantReader:
             queries.append(show_grants_to(grantee.part, future=True))
 
         async def read(query: Sql) -> GranteeGrants:
-            key = self.observer.settings, query.text
+            key = self.observer.view, query.text
             return await self.shared.by_grantee.get(key, self.not_before, partial(self._list, grantee, query))
 
         listed, *others = await run_concurrently([partial(read, each) for each in queries])
@@ -215,7 +215,7 @@ class GrantReader:
     async def _list_members(self, role: Grantee) -> tuple[list[Row], str]:
         """Return the rows of SHOW GRANTS OF, and the reason if they are not all."""
         query = show_grants_of(role.part)
-        key = self.observer.settings, query.text
+        key = self.observer.view, query.text
         read = partial(self._query_object, partial(read_complete, self.observer, query))
         try:
             by_grantee = await self.shared.by_object.get(key, self.not_before, read)
@@ -255,7 +255,7 @@ class GrantReader:
         lists_members = target.is_membership and not (options and grantee.type in ROLE_TYPES)
         if lists_members:
             query = show_grants_of(target.securable)
-        key = self.observer.settings, query.text
+        key = self.observer.view, query.text
         if self.confirms and not (target.future or target.is_membership):
             by_grantee = await self._query_object(partial(self._confirm, query, show_grants_to(grantee.part), target))
         else:

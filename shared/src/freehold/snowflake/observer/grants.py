@@ -11,7 +11,6 @@ from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import qualified
 from freehold.base.identity import Binding, Identity, Name
-from freehold.base.sql import Sql
 from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimSpec, Holder
 from freehold.claims.rules import Liveness
@@ -235,16 +234,3 @@ async def _check_new_owner(observer: Observer, spec: SnowflakeSpec, running_obje
         )
         return Blocked(Reason.DEPENDENCY_NOT_READY, message, caused_by_others=True, missing_dependency=True)
     return None
-
-
-async def with_suspension(
-    observer: Observer, spec: SnowflakeSpec, statements: Sequence[Sql]
-) -> Sequence[Sql] | Blocked:
-    """Wrap statements that transfer a running object in its suspension, or return the reason they are blocked."""
-    if not statements or (running_object := await plan_transfer(observer, spec)) is None:
-        return statements
-    return (
-        running_object
-        if isinstance(running_object, Blocked)
-        else [running_object.suspend.statement, *statements, running_object.resume.statement]
-    )

@@ -139,10 +139,10 @@ class ObjectListings:
             try:
                 if (source := sources[key]) != container:
                     read_all = partial(_read_split, observer, object_type, source, len(container), now)
-                    whole = observer.settings, object_type, source, len(container)
+                    whole = observer.view, object_type, source, len(container)
                     if (found := await self._split.get(whole, not_before, read_all)) is not None:
                         return found[container]
-                return await self._single.get((observer.settings, key), not_before, partial(read_single, key))
+                return await self._single.get((observer.view, key), not_before, partial(read_single, key))
             except (SnowflakeError, InvalidName) as error:
                 if key in required or not is_unusable(error):
                     raise
@@ -162,7 +162,7 @@ class ObjectListings:
                     siblings[key[0], source[:-1]].append(key)
             for parent, group in siblings.items():
                 parts = [sources[each] for each in group]
-                if self._demand.is_high((observer.settings, parent), parts, not_before, _MIN_REQUESTS[depth]):
+                if self._demand.is_high((observer.view, parent), parts, not_before, _MIN_REQUESTS[depth]):
                     sources |= dict.fromkeys(group, parent[1])
         return sources
 
@@ -174,7 +174,7 @@ class ObjectListings:
         """
 
         async def dropped(object_type: str, container: Parts) -> Mapping[int, int]:
-            key = observer.settings, object_type, container
+            key = observer.view, object_type, container
             return await self._dropped.get(key, not_before, partial(_read_dropped, observer, object_type, container))
 
         parts = item.name.parts

@@ -6,7 +6,7 @@ object, or SHOW ... HISTORY records the drop.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Hashable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -118,6 +118,11 @@ class Observer:
     details: frozenset[str] = frozenset()
     spec: SnowflakeSpec | None = None
     logins: Callable[[], Sequence[CurrentLogin]] = field(default=tuple, kw_only=True)
+
+    @property
+    def view(self) -> Hashable:
+        """See `SnowflakeClient.view`."""
+        return self.snowflake.view(self.settings)
 
     async def observe(self, depth: Depth, not_before: float | None = None) -> Observation | None:
         """Observe the object, accepting cached rows read after `not_before`. Return None if it is not visible."""

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.base.sql import Sql
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
@@ -50,17 +49,15 @@ def parents_given_by_name(kind: Kind, spec: SnowflakeSpec) -> tuple[Kind, ...]:
 
 
 async def find_create_blocker(
-    observer: Observer, spec: SnowflakeSpec, *, parent_planned: bool = False, first_attempt: bool = False
+    observer: Observer, spec: SnowflakeSpec, *, first_attempt: bool = False
 ) -> Blocked | None:
     """Return the reason the first CREATE of an object must not be sent, or None.
 
-    `parent_planned` means that a dry run has planned to create the object's container first. On the
-    `first_attempt`, a container that was listed recently counts as present. If it was dropped since, the CREATE fails.
+    On the `first_attempt`, a container that was listed recently counts as present. If it is gone, the CREATE fails.
     """
-    if not parent_planned:
-        check = _check_prerequisite if first_attempt and await _was_parent_listed(observer, spec) else check_parents
-        if blocked := await check(observer, spec):
-            return blocked
+    check = _check_prerequisite if first_attempt and await _was_parent_listed(observer, spec) else check_parents
+    if blocked := await check(observer, spec):
+        return blocked
     # `freehold plan` may query with a read-only role, whose privileges are not those of the owner.
     return await missing_show_privilege(observer) if observer.settings.role in (None, observer.role) else None
 
@@ -144,16 +141,8 @@ async def _observe_if_permitted(observer: Observer) -> Observation | Absence:
         return Absence.UNPROVED
 
 
-RowFilter = Callable[[DropBlocker, Row], bool]
-
-
-async def check_contents(
-    observer: Observer, subject: ReconcileInput, *, force: bool, ignore: RowFilter | None = None
-) -> Blocked | None:
-    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks.
-
-    In a dry run, `ignore` selects the rows of the objects that will be dropped first.
-    """
+async def check_contents(observer: Observer, subject: ReconcileInput, *, force: bool) -> Blocked | None:
+    """Return the reason the object's contents block a DROP, or None. `force` skips the forceable checks."""
     blockers = blockers_to_check(observer.kind, force=force)
     if not blockers:
         return None
@@ -162,8 +151,7 @@ async def check_contents(
     for blocker, listing, rows in zip(blockers, listings, await run_listings(observer, listings), strict=True):
         if isinstance(rows, SnowflakeError):
             return blocked_by_failed_listing(subject, blocker, f"{listing.query} failed: {rows.message}")
-        remaining = (row for row in rows if not (ignore and ignore(blocker, row)))
-        results.append((blocker, list(blocker.blocking_names(remaining))))
+        results.append((blocker, list(blocker.blocking_names(rows))))
     return drop_blocker(subject, results, complete=True) or drop_blocker(
         subject, results, complete=await observer.can_see_all()
     )
@@ -209,20 +197,8 @@ def _proves_type_absent(error: SnowflakeError) -> bool:
     return error.number in _FEATURE_ABSENT_NUMBERS or _UNKNOWN_TYPE in error.message
 
 
-def build_delete_statement(observer: Observer, spec: SnowflakeSpec, observed: Observation, *, force: bool) -> Sql:
-    """Build the statement that drops an object, unbinds a binding or reverts an ownership transfer."""
-    if reverted := observer.kind.revert_spec(spec, observer.role):
-        return observer.kind.build_create(observer.target, reverted)
-    return observer.kind.build_drop(observer.target, observed.row, force=force)
-
-
 async def find_drop_blocker(
-    observer: Observer,
-    subject: ReconcileInput,
-    tracked: Collection[str],
-    *,
-    force: bool,
-    ignore: RowFilter | None = None,
+    observer: Observer, subject: ReconcileInput, tracked: Collection[str], *, force: bool
 ) -> Blocked | None:
     """Return the reason a lockout, an attachment, a blocked transfer or the contents prevent the DROP, or None."""
     if locking := await lockout.review_change(observer, None):
@@ -231,25 +207,12 @@ async def find_drop_blocker(
         return blocked_by_foreign_attachments(subject, foreign)
     if isinstance(blocked := await _plan_revert(observer, subject.spec), Blocked):
         return blocked
-    return await check_contents(observer, subject, force=force, ignore=ignore)
+    return await check_contents(observer, subject, force=force)
 
 
 async def _plan_revert(observer: Observer, spec: SnowflakeSpec) -> grants.RunningObject | Blocked | None:
     reverted = observer.kind.revert_spec(spec, observer.role)
     return await grants.plan_transfer(observer, reverted) if reverted else None
-
-
-async def plan_drop(
-    observer: Observer, spec: SnowflakeSpec, observed: Observation, tracked: Collection[str], *, force: bool
-) -> list[Sql]:
-    """Return all statements needed to drop the object, in order. `force` drops it with all its contents."""
-    steps = await plan_suspension(observer, spec)
-    return [
-        *(each.statement for each in (await plan_detach(observer, tracked)).steps),
-        *(each.statement for each in steps if not each.resumes),
-        build_delete_statement(observer, spec, observed, force=force),
-        *(each.statement for each in steps if each.resumes),
-    ]
 
 
 async def plan_detach(observer: Observer, tracked: Collection[str]) -> DetachPlan:

@@ -54,37 +54,24 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
 
 
 def plan_statements(
-    subject: ReconcileInput,
-    decision: FinalDecision,
-    observed: Observation | Absence,
-    *,
-    force: bool = False,
-    drop_statements: Sequence[Sql] = (),
+    subject: ReconcileInput, decision: FinalDecision, observed: Observation | Absence, *, force: bool = False
 ) -> Sequence[Sql]:
-    """Return the statements that implement a decision. `force` drops the object with all its contents.
-
-    `drop_statements` replace the plain DROP, if planning the drop needs queries.
-    """
+    """Return the statements that implement a decision. `force` drops the object with all its contents."""
     kind, target, spec = subject.kind, subject.target, subject.spec
     match decision, observed:
         case Recreate(), _ if kind.can_replace:
             return [kind.build_replace(target, spec), *plan_create(kind, target, spec)[1:]]
         case ((Create() | Recreate()), _):
             row = observed.row if isinstance(observed, Observation) else None
-            drops = (
-                (drop_statements or [kind.build_drop(target, row, force=force)])
-                if isinstance(decision, Recreate)
-                else []
-            )
+            drops = [kind.build_drop(target, row, force=force)] if isinstance(decision, Recreate) else []
             return [*drops, *plan_create(kind, target, spec)]
         case Update() as update, Observation() as observation:
             if statement := create_or_alter_statement(kind, target, spec, observation, update):
                 steps = statements.build_redefinition(kind, target, observation, update.diffs, statement)
-                remaining = tuple(_diffs_after_create_or_alter(subject, observation, update))
-                steps += statements.build_alter(kind, target, spec, observation, remaining)
             else:
                 steps = statements.build_alter(kind, target, spec, observation, update.diffs)
-            return [each.statement for each in steps if not each.undo]
+            sent = [each.statement for each in steps if not each.undo]
+            return [*sent, *statements_after_update(subject, observation, update)]
     return []
 
 
@@ -95,13 +82,26 @@ def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql
     suspension of a root task while a task joins its graph.
     """
     steps = kind.create.post_create(target, spec) if kind.create.post_create else ()
-    if target.binding is None:
-        new_object = Observation(
-            {"name": target.parts[-1], **kind.create.initial_row}, details=dict.fromkeys(kind.query_names, ())
-        )
-        diffs = tuple(each for each in _diffs_after_create(kind, spec, new_object) if each.change is Change.ALTER)
-        steps += statements.build_alter(kind, target, spec, new_object, diffs)
-    return [kind.build_create(target, spec), *(each.statement for each in steps)]
+    created = [kind.build_create(target, spec), *(each.statement for each in steps)]
+    return created if target.binding else [*created, *statements_after_create(kind, target, spec)]
+
+
+def statements_after_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> list[Sql]:
+    """Return the ALTER statements for the fields that the CREATE of an object cannot set."""
+    new_object = Observation(
+        {"name": target.parts[-1], **kind.create.initial_row}, details=dict.fromkeys(kind.query_names, ())
+    )
+    diffs = tuple(each for each in _diffs_after_create(kind, spec, new_object) if each.change is Change.ALTER)
+    return [each.statement for each in statements.build_alter(kind, target, spec, new_object, diffs)]
+
+
+def statements_after_update(subject: ReconcileInput, before: Observation, update: Update) -> list[Sql]:
+    """Return the ALTER statements for the fields that the CREATE OR ALTER of an update, if any, leaves to do."""
+    kind, target, spec = subject.kind, subject.target, subject.spec
+    if create_or_alter_statement(kind, target, spec, before, update) is None:
+        return []
+    remaining = tuple(_diffs_after_create_or_alter(subject, before, update))
+    return [each.statement for each in statements.build_alter(kind, target, spec, before, remaining) if not each.undo]
 
 
 def _diffs_after_create(kind: Kind, spec: SnowflakeSpec, new_object: Observation) -> Iterator[FieldDiff]:

@@ -303,7 +303,7 @@ async def test_creation_time_comes_from_declared_source() -> None:
     assert (observed.created_on, observed.details) == (CREATED_ON, None)
 
 
-@pytest.mark.parametrize(("paused", "expected"), [("false", [PAUSE, "GRANT", RESUME]), ("true", ["GRANT"])])
+@pytest.mark.parametrize(("paused", "expected"), [("false", [PAUSE, RESUME]), ("true", [])])
 async def test_transfer_uses_declared_commands(
     monkeypatch: pytest.MonkeyPatch, paused: str, expected: list[str]
 ) -> None:
@@ -312,6 +312,6 @@ async def test_transfer_uses_declared_commands(
     spec = GRANT_OWNERSHIP.spec.model_validate({"accountRole": "NEW"})
     async with ScriptedClient({"SHOW FEEDS": [ROW], "SHOW PARAMETERS IN FEED": paused_parameter(paused)}) as client:
         observer = Observer(client, SETTINGS, "R", GRANT_OWNERSHIP, target, TAG)
-        plan = await grants.with_suspension(observer, spec, [sql.keywords("GRANT")])
+        plan = await grants.plan_transfer(observer, spec)
     assert not isinstance(plan, Blocked)
-    assert [statement.text for statement in plan] == expected
+    assert ([plan.suspend.statement.text, plan.resume.statement.text] if plan else []) == expected

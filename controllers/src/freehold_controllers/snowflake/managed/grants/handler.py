@@ -48,7 +48,6 @@ from freehold_controllers.snowflake.managed.handlers.future_grants import report
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ObjectResult
 
 MAX_WAIT = timedelta(minutes=10)
@@ -73,7 +72,7 @@ class GrantHandler:
         return held
 
     async def plan(self, held: Held | None, removed: Sequence[RemovedClaim]) -> ResourcePlan:
-        """Collect the rules. They are decided under the grantee's lock, when the plan is applied or previewed."""
+        """Collect the rules. They are decided under the grantee's lock, when the plan is applied."""
         plan = ResourcePlan(self.ctx, held.resource if held else None)
         if held:
             _name_role(self.ctx, held.resource)
@@ -181,20 +180,14 @@ class ResourcePlan:
             self.rules[rule.binding] = ClaimedRule(rule, removed.handle, await removed.connect())
             self.removed[rule.binding] = removed
 
-    async def preview(self, recorder: Recorder) -> PlanResult:
-        """See `Plan.preview`."""
+    async def observe(self) -> PlanResult:
+        """See `Plan.observe`."""
         if not self.rules:
             return self._finish(None, ())
         rules = self._rule_set()
         plan = await rules.plan()
         await self._report_notices(plan, rules)
-        steps = {step for each in plan.decisions for step in each.steps}
-        if self.resource and self.resource.observe_only:
-            raise_if_blocked(reports.check_observed(plan.decisions))
-        elif steps or any(
-            each.record.proof != self.rules[each.rule.binding].current.record.proof for each in plan.decisions
-        ):
-            recorder.record([each.sql for each in rules.statements(plan, steps)])
+        raise_if_blocked(reports.check_observed(plan.decisions))
         return self._finish(plan, list(reports.find_problems(plan.decisions, rules.client.role)))
 
     async def apply(self) -> PlanResult:

@@ -41,24 +41,21 @@ from freehold_controllers.snowflake.managed.grants import sending
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler, ObjectPlan
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ObjectResult
 from freehold_controllers.snowflake.managed.undeclared import RoleSearch, choose_login
 
 
 @dataclass(frozen=True, slots=True)
 class RolePlan(ObjectPlan):
-    """The plan of a role. Its preview also has the REVOKEs that are not due yet."""
+    """The plan of a role."""
 
-    async def preview(self, recorder: Recorder) -> PlanResult:
-        result = await ObjectPlan.preview(self, recorder)
+    async def observe(self) -> PlanResult:
+        result = await ObjectPlan.observe(self)
         if self.held is None or not result.objects:
             return result
         role = await _ObservedRole.of(self.ctx, self.held, result.objects[0])
         found = await role.search.find(await role.search.list_grants())
         await role.report(found, Revokes())
-        if steps := found.revocable(role.search.spec):
-            recorder.record([each.sql for each in build_statements(steps, Account())])
         return PlanResult([role.with_count(found)])
 
 

@@ -11,10 +11,11 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
 from freehold.base.text import pluralize
+from freehold.snowflake.client.effects import Granted, Revoked
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_GRANTED_NUMBERS, LoginFailed, SnowflakeError
 from freehold.snowflake.observer.grant_listings import target_of
-from freehold.snowflake.planner.grants.decision import Step
+from freehold.snowflake.planner.grants.decision import Action, Step
 from freehold.snowflake.planner.grants.listings import Account
 from freehold.snowflake.planner.grants.reports import format_steps
 from freehold.snowflake.planner.grants.statements import MAX_SINGLE_STATEMENTS, Statement
@@ -43,7 +44,7 @@ async def send(work: Work, clients: Mapping[Step, ExternalClient], statements: S
 async def _execute(work: Work, client: ExternalClient, statement: Statement) -> None:
     failure, steps = None, statement.steps
     try:
-        await client.execute(statement.sql)
+        await client.execute(statement.sql, _effect_of(steps, client.role))
     except SnowflakeError as error:
         failure = error
     for step in steps:
@@ -67,6 +68,13 @@ async def _execute(work: Work, client: ExternalClient, statement: Statement) -> 
         work.splits.by_object.update(steps)
     else:
         work.attempts.update(dict.fromkeys(steps, failure))
+
+
+def _effect_of(steps: Sequence[Step], role: str) -> Granted | Revoked:
+    action, grantee, grants = steps[0].action, steps[0].grantee, tuple(each.grant for each in steps)
+    if action.is_grant:
+        return Granted(grantee, grants, role, grant_option=action is Action.GRANT_WITH_OPTION)
+    return Revoked(grantee, grants, only_option=action is Action.REVOKE_OPTION)
 
 
 def _may_pass_alone(statement: Statement, error: SnowflakeError) -> bool:

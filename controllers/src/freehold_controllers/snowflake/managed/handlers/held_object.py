@@ -20,11 +20,11 @@ from freehold.claims.confirmation import Tokens, with_entries_used, with_tokens_
 from freehold.claims.model import CLAIM, ClaimSpec, ObjectRecord
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key
+from freehold.snowflake.client.effects import Altered
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Depth, Observation
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer import retained
-from freehold.snowflake.observer.dry_run import dry_run
 from freehold.snowflake.observer.observer import is_owner
 from freehold.snowflake.observer.renamed import with_new_name
 from freehold.snowflake.planner import diff, hashes, statements
@@ -59,7 +59,7 @@ from freehold.snowflake.planner.state import (
 )
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.dependencies import holder_key
-from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import drop, rename
 from freehold_controllers.snowflake.managed.claims import read_container_claim
 from freehold_controllers.snowflake.managed.context import ManagedResource
@@ -73,7 +73,6 @@ from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.replacement import replace_object
 from freehold_controllers.snowflake.managed.prepare import PreparedResource, list_dependents
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
 
@@ -110,23 +109,6 @@ class HeldObject:
             rename.explaining_column(deps, managed, client, identity),
         ):
             return await self.converge(inputs)
-
-    async def preview(self, recorder: Recorder) -> ObjectResult | None:
-        """Record the statements of `apply`. Return None unless the object is in sync."""
-        ctx, managed, client = self.ctx, self.managed, self.client
-        inputs, _ = await self.read_inputs()
-        ctx.observed_deep, state = True, await client.observe_or_absence("deep", self.handle.spec.ownership)
-        inputs = await with_new_name(client, ctx.deps.store, inputs, state)
-        ctx.writer.drift[client.target] = await _find_drift(inputs, state)
-        check = partial(drop.check_recreatable, ctx.deps, managed, self.handle.spec.identity.identity, client)
-        plan = await dry_run(
-            client, inputs, state, login=client.login, check_recreate=check, force=managed.force_destroy
-        )
-        raise_if_blocked(plan.blocker)
-        if isinstance(plan.decision, InSync | ReportDrift) and isinstance(state, Observation) and not plan.new_proof:
-            return ObjectResult(client.target, plan.decision, state)
-        recorder.record(plan.statements)
-        return None
 
     async def read_inputs(self) -> tuple[ReconcileInput, Mapping[str, str] | None]:
         """Return the input of the first decision, and the tracked fields on which it is based."""
@@ -176,6 +158,8 @@ class HeldObject:
         # On a newly created or adopted object, no difference counts as drift.
         all_fields = frozenset({*writer.applied, *(writer.tracked or ())})
         for _ in range(_MAX_DECISIONS):
+            if predicted := client.snowflake.predicted(client.settings, managed.kind, client.target):
+                return ObjectResult(client.target, InSync(), predicted)
             inputs = replace(inputs, claim=handle.spec)
             writer.drift[client.target] = await _find_drift(inputs, state)
             state = await with_ownership_details(client, handle.spec, state)
@@ -200,9 +184,9 @@ class HeldObject:
                 case Update() as change, Observation() as observed:
                     async with self._disabling_after_failure(inputs, observed, change):
                         inputs, state = await self._update(inputs, change, observed)
-                case Recreate(), Observation() as observed:
+                case Recreate() as recreate, Observation() as observed:
                     async with self._disabling_after_failure(inputs, observed):
-                        inputs, state = await self._recreate(inputs, observed, all_fields)
+                        inputs, state = await self._recreate(inputs, recreate, observed, all_fields)
                 case ClearIntent(), _:
                     # Clear the intent before any ALTER, so that a crash does not leave a wait for a DROP that is over.
                     await handle.clear_replacement()
@@ -225,15 +209,15 @@ class HeldObject:
         return decision
 
     async def _recreate(
-        self, inputs: ReconcileInput, observed: Observation, all_fields: frozenset[str]
+        self, inputs: ReconcileInput, recreate: Recreate, observed: Observation, all_fields: frozenset[str]
     ) -> tuple[ReconcileInput, ObservedState]:
         """Replace the object, or drop it so that the next decision is `Create`. Returns as `_update` does."""
         deps, managed, client, handle = self.ctx.deps, self.managed, self.client, self.handle
         # Check for blockers first, so that a blocked drop leaves no intent.
         await drop.check_recreatable(deps, managed, handle.spec.identity.identity, client, inputs)
         if not managed.kind.can_replace:
-            return inputs, await drop.drop(deps, managed, handle, client, observed, "RECREATE")
-        state = await replace_object(deps, managed, client, handle, self.ctx.writer, observed, inputs.changed)
+            return inputs, await drop.drop(deps, managed, handle, client, observed, recreate)
+        state = await replace_object(deps, managed, client, handle, self.ctx.writer, observed, recreate, inputs.changed)
         if handle.spec.ownership == inputs.ownership:
             return inputs, state
         return _after_create(inputs, all_fields), state
@@ -298,6 +282,7 @@ class HeldObject:
             self._using_token_first(inputs, change),
         ):
             await update(self.ctx.deps, self.managed, client, handle, observed, tracked_change)
+        await client.snowflake.record(client.settings, Altered(inputs, observed, change), client.tag)
         # The update has enabled a user that the deletion of its previous resource had disabled.
         await handle.update_record(ObjectRecord, disabled=None)
         # Verify the update with a new observation instead of assuming that it worked.

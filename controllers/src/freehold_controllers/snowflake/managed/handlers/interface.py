@@ -21,7 +21,6 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 
 
@@ -98,8 +97,8 @@ class ScopeReads:
 class Plan(Protocol):
     """The changes that bring Snowflake in line with one resource."""
 
-    async def preview(self, recorder: Recorder) -> PlanResult:
-        """Give the statements to `recorder` instead of sending them. Raises as `Handler.apply` does."""
+    async def observe(self) -> PlanResult:
+        """Take the place of `Handler.apply` for an observe-only resource. Nothing is written."""
 
 
 P = TypeVar("P", bound=Plan)

@@ -24,7 +24,6 @@ from freehold_controllers.snowflake.managed.handlers.interface import Held, Plan
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.handlers.removed_object import RemovedObject
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ObjectResult
 
 
@@ -34,15 +33,12 @@ class Operation(Protocol):
     async def apply(self) -> ObjectResult | None:
         """Send the statements. Return the row for the status, if there is one."""
 
-    async def preview(self, recorder: Recorder) -> ObjectResult | None:
-        """Like `apply`, but give the statements to `recorder`."""
-
 
 @dataclass(frozen=True, slots=True)
 class ObjectPlan:
     """The operations of a resource, in order.
 
-    An operation observes its object only when it is applied or previewed. It holds a lock for that, and an earlier
+    An operation observes its object only when it is applied. It holds a lock for that, and an earlier
     operation may change what it finds.
 
     Attributes:
@@ -54,11 +50,9 @@ class ObjectPlan:
     operations: Sequence[Operation] = ()
     observations: Sequence[Callable[[], Awaitable[ObjectResult | None]]] = ()
 
-    async def preview(self, recorder: Recorder) -> PlanResult:
+    async def observe(self) -> PlanResult:
         # The ownership of all objects may expand to thousands of observations.
-        results = await run_concurrently(self.observations)
-        results += await run_all([partial(each.preview, recorder) for each in self.operations])
-        return self.result(results)
+        return self.result(await run_concurrently(self.observations))
 
     def result(self, results: Iterable[ObjectResult | None]) -> PlanResult:
         """Combine the results of the operations, and set the timer for the end of a previous key."""

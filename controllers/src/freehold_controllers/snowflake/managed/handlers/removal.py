@@ -15,11 +15,10 @@ from freehold.snowflake.planner.state import ReconcileInput, Release, TransferCl
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.claim_handle import ClaimHandle
-from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed import drop, prepare
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.read_only import read_only_claim_result
 from freehold_controllers.snowflake.registry.guard import RegistryRefused
 
 
@@ -51,9 +50,7 @@ class RemovedClaim:
         """Release or transfer the claim. Raise `ReconcileError` if it must be kept."""
         if isinstance(decision, Blocked):
             raise ReconcileError.of(decision)
-        if self.deps.read_only:
-            raise_if_blocked(read_only_claim_result(self.inputs, decision))
-        elif isinstance(decision, Release):
+        if isinstance(decision, Release):
             await self._release(decision)
         else:
             await self._transfer(decision.to)

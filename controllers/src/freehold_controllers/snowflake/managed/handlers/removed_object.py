@@ -19,7 +19,6 @@ from freehold_controllers.snowflake.managed import drop, rename, update
 from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
-from freehold_controllers.snowflake.managed.read_only import Recorder
 
 _MAX_DECISIONS = 4
 """Maximum number of decisions for an object that keeps changing. The deletion is then retried later."""
@@ -38,12 +37,6 @@ class RemovedObject:
             async with update.graph_lock(deps, managed.kind, handle.spec.identity.identity):
                 decision = await self._remove_and_resume(await self.removed.connect())
             await self.removed.finish(decision)
-
-    async def preview(self, recorder: Recorder) -> None:
-        """Record the statements of `apply`."""
-        async with self.removed.attempt():
-            if decision := await self.preview_removal(await self.removed.connect(), recorder):
-                await self.removed.finish(decision)
 
     async def _remove_and_resume(self, client: ExternalClient) -> Release | Blocked:
         deps, handle = self.removed.deps, self.removed.handle
@@ -120,22 +113,3 @@ class RemovedObject:
             ):
                 return kept
             raise
-
-    async def preview_removal(self, client: ExternalClient, recorder: Recorder) -> Release | Blocked | None:
-        """Record the statements of `remove`. If there are none, return the decision about the claim."""
-        deps, managed, handle = self.removed.deps, self.removed.managed, self.removed.handle
-        client, inputs, state = await self._locate(client, await client.observe_ignoring_parent(handle.spec.ownership))
-        match decide_deletion(inputs, state), state:
-            case ((RecordOwnership() | Drop()), Observation() as observed):
-                if blocked := await drop.find_drop_blocker(deps, managed, client, inputs, deps.claim_lister(handle)):
-                    return await drop.retain_if_needed(deps, managed, client, inputs, attached=False) or blocked
-                recorder.record(await drop.plan_drop(managed, client, observed))
-            case Disable(), _:
-                statement = drop.plan_disable(client, inputs)
-                if isinstance(statement, Release):
-                    return statement
-                recorder.record([statement])
-            case ((Release() | Blocked() as result), _):
-                await rename.check_not_renaming(deps, managed, handle.spec)
-                return result
-        return None

@@ -14,10 +14,11 @@ from functools import partial
 
 from freehold.api.reasons import Reason
 from freehold.base.large_inputs import without_blocking
+from freehold.snowflake.client.effects import Created, Dropped
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.preflight import find_create_blocker
-from freehold.snowflake.planner.state import ObservedState
+from freehold.snowflake.planner.state import ObservedState, Recreate
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed import create, drop
@@ -33,6 +34,7 @@ async def replace_object(
     handle: ClaimHandle,
     writer: ManagedStatusWriter,
     observed: Observation,
+    recreate: Recreate,
     changed: Collection[str],
 ) -> ObservedState:
     """Replace the instance `observed`, which the claim's proof must match, and return the state observed afterward.
@@ -55,7 +57,7 @@ async def replace_object(
                 await handle.record_failed_attempt(previous_attempt)
                 return current
             with client.explain_owner_errors(observed):
-                await client.execute(statement)
+                await client.execute(statement, Dropped(client.kind, client.target, recreate.diffs))
         except (ReconcileError, SnowflakeError) as error:
             if isinstance(error, SnowflakeError) and not error.outcome_known:
                 raise
@@ -66,6 +68,7 @@ async def replace_object(
                 raise await drop.explain_drop_error(client, error) from error
             raise
     deps.in_flight.finish(handle.uid, "DROP")
+    await client.snowflake.record(client.settings, Created(client.kind, client.target, spec, client.role), client.tag)
     await drop.finish_drop(deps, managed, handle, client)
     # Until now, the tracked fields had to describe the old object, including the values that cannot be observed.
     await writer.track_fields(changed)

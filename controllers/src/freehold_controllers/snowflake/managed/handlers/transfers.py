@@ -31,7 +31,6 @@ from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandle
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.handlers.removed_object import RemovedObject
 from freehold_controllers.snowflake.managed.prepare import PreparedResource
-from freehold_controllers.snowflake.managed.read_only import Recorder
 from freehold_controllers.snowflake.managed.status import ObjectResult, warn_owner_mismatch
 from freehold_controllers.snowflake.slices import TRANSFER_BATCH
 
@@ -95,15 +94,6 @@ class _TransferPlan(ObjectPlan):
         batch, writer = self.batch, self.ctx.writer
         progress = f"{writer}: checked {batch.total - batch.remaining} of {batch.total} objects"
         return self.ctx.deps.work.of(writer.resource).batch(batch.claims, batch.remaining, progress)
-
-    async def preview(self, recorder: Recorder) -> PlanResult:
-        with self.in_batch():
-            result = await ObjectPlan.preview(self, recorder)
-            if self.held:
-                await report_overriding_schemas(self.ctx, self.held.resource)
-            # The batch keeps the statements of the first one for the report after the last.
-            recorder.raise_if_recorded()
-        return result
 
     def result(self, results: Iterable[ObjectResult | None]) -> PlanResult:
         if not self.of_all:

@@ -7,24 +7,50 @@ from __future__ import annotations
 
 import math
 import zlib
+from collections import Counter
 from collections.abc import Iterable
 from datetime import timedelta
+
+from prometheus_client import Gauge
 
 from freehold.api.reasons import WAITING, Blocked, Reason
 from freehold.base.clock import monotonic, unix_time
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.model.observation import Depth
 from freehold.snowflake.model.spec import SnowflakeStatus
+from freehold.telemetry.metrics import REGISTRY
 from freehold_controllers.common.last_success import LastSuccessMetrics
 from freehold_controllers.common.reconciler import STALLED_RESYNC_INTERVAL
 from freehold_controllers.common.status import is_healthy, parse_status
 from freehold_controllers.runtime.worker import Result
 from freehold_controllers.snowflake.managed.connector import Connector
 from freehold_controllers.snowflake.managed.context import provider_ref, reconcile_request
-from freehold_controllers.snowflake.managed.read_only import PlanMetrics
 
 DEEP_RESYNC_INTERVAL = timedelta(hours=6)
 """Default interval between deep observations, which also read parameters and run detail queries."""
+
+_PLANNED_STATEMENTS = Gauge(
+    "freehold_planned_statements",
+    "Statements that are planned but not run in ReadOnly mode.",
+    ["kind", "verb"],
+    registry=REGISTRY,
+)
+
+
+class PlanMetrics:
+    """Exports the number of planned statements by kind and verb."""
+
+    def __init__(self) -> None:
+        self._verbs: dict[Key, Counter[str]] = {}
+
+    def set_plan(self, key: Key, plan: tuple[str, ...]) -> None:
+        """Replace the plan that is counted for a resource."""
+        after = Counter(statement.split(maxsplit=1)[0] for statement in plan)
+        before = self._verbs.pop(key, Counter())
+        for verb in before | after:
+            _PLANNED_STATEMENTS.labels(key.kind, verb).inc(after[verb] - before[verb])
+        if after:
+            self._verbs[key] = after
 
 
 def _first_deep_delay(offset: float, interval: float) -> float:

@@ -12,6 +12,7 @@ import pytest
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.effects import Effect
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -50,6 +51,7 @@ class RunningWarehouse(SnowflakeClient):
         *,
         timeout: timedelta | None = None,
         precondition: Callable[[], None] = lambda: None,  # noqa: ARG002  # overridden signature
+        effect: Effect | None = None,  # noqa: ARG002  # overridden signature
     ) -> StatementResult:
         self.limits.add(timeout)
         text = statement.text.removeprefix('ALTER WAREHOUSE "W" ')

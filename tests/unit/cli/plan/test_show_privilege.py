@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
-from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.plan import session
 from freehold_cli.plan.output import PlanAction, PlanEntry
+from tests.harness.fakes.estate import plan_entries
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 SPEC = {"name": "S"}
@@ -19,13 +18,11 @@ def account(privileges: str) -> ReconcilerRig:
 
 
 async def plan_share(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> PlanEntry:
-    monkeypatch.setattr(session, "SnowflakeClient", lambda _: rig.client())
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: rig.client())
     monkeypatch.setenv("SNOWFLAKE_USER", "READER")
     monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
     manifest = {"kind": "Share", "metadata": {"name": "s", "namespace": "n"}, "spec": SPEC}
-    (entry,) = await session.plan_snowflake(
-        rig.kube, [manifest], LoginPolicy(SNOWFLAKE_HOSTS), prune=False, selector=None
-    )
+    (entry,) = await plan_entries(rig.kube, [manifest])
     return entry
 
 

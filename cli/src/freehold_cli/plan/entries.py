@@ -1,0 +1,137 @@
+"""The entry of a resource, from what its reconciles have recorded in a dry run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from freehold.api.reasons import Reason
+from freehold.kube.conditions import get_conditions
+from freehold.kube.objects import Object
+from freehold.snowflake.client.effects import Altered, Created, Disabled, Dropped, Effect, Renamed
+from freehold.snowflake.dry_run.client import Recorded
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.steps import FieldDiff
+from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
+from freehold_controllers.common.status import NOTICES
+from freehold_controllers.snowflake.dry_run.reconciler import Event, Outcome
+
+SQL_BODIES_WARNING = (
+    "SQL bodies are not rewritten; update the views, routines, tasks, pipes and policies that use the old name"
+)
+
+_OUTCOME_EVENTS = (Reason.RELEASED, Reason.CLAIM_TRANSFERRED)
+"""The Events that say what becomes of an object for which no statement is sent."""
+_NOTE_EVENTS = (Reason.DANGLING_REFERENCE, Reason.OWNER_MISMATCH, Reason.LISTING_INCOMPLETE)
+
+
+@dataclass(frozen=True, slots=True)
+class Reconciled:
+    """A resource at the end of a dry run.
+
+    Attributes:
+        stored: The resource before the apply, or None if it is new.
+        resource: The resource before its first reconcile.
+        outcome: The result of its last reconcile.
+    """
+
+    stored: Object | None
+    resource: Object
+    outcome: Outcome
+    recorded: Recorded
+    events: Sequence[Event]
+
+    def to_entry(self, notes: Iterable[str]) -> PlanEntry:
+        """Return the entry. `notes` come before its own."""
+        differences, reason = tuple(self._differences()), self._reason()
+        all_notes = dict.fromkeys((*notes, *self._effect_notes(), *self._status_notes()))
+        return PlanEntry(
+            self.resource.key,
+            self._object(),
+            self._action(differences),
+            differences,
+            tuple(each.for_review for each in self.recorded.statements),
+            reason,
+            tuple(each for each in all_notes if each not in reason),
+            effects=tuple(self.recorded.effects),
+        )
+
+    def _own(self, *types: type[Effect]) -> bool:
+        """Return True if the resource has an effect of one of these types on an object of its own kind."""
+        kind = KINDS[self.resource.kind]
+        return any(isinstance(each, types) and getattr(each, "kind", None) is kind for each in self.recorded.effects)
+
+    def _has_event(self, reason: Reason) -> bool:
+        return any(each.reason == reason for each in self.events)
+
+    def _object(self) -> str:
+        kind, writer = KINDS[self.resource.kind], self.outcome.writer
+        targets = {each.target for each in self.recorded.effects if isinstance(each, Renamed)}
+        if len(targets) == 1:
+            return str(*targets)
+        name = (writer and writer.name) or self.resource.status.get("fullyQualifiedName")
+        return f"{kind.object_type.lower()} {name}" if name else ""
+
+    def _action(self, differences: Sequence[FieldDiff | ObjectFieldDiff]) -> PlanAction:
+        blocked = self.outcome.blocked
+        if blocked and blocked.reason not in (Reason.RECONCILE_PAUSED, Reason.FENCED):
+            return PlanAction.DENY
+        if self.recorded.statements:
+            return self._action_with_statements()
+        if self._has_event(Reason.ADOPTED):
+            return PlanAction.ADOPT
+        changes_access = self.stored and any(isinstance(each, ObjectFieldDiff) for each in differences)
+        return PlanAction.ALTER if changes_access else PlanAction.NONE
+
+    def _action_with_statements(self) -> PlanAction:
+        kind = KINDS[self.resource.kind]
+        if self.resource.deleting:
+            return PlanAction.ALTER if self._own(Disabled) else PlanAction.DROP
+        if any(isinstance(each, Dropped) and each.diffs for each in self.recorded.effects):
+            return PlanAction.RECREATE
+        if self._own(Renamed):
+            return PlanAction.RENAME
+        if self._own(Created) and not kind.has_bindings:
+            return PlanAction.RECREATE if self._own(Dropped) else PlanAction.CREATE
+        is_new = self.stored is None and not self._has_event(Reason.ADOPTED) and not self._own(Altered)
+        return PlanAction.CREATE if kind.has_bindings and (is_new or self._own(Created)) else PlanAction.ALTER
+
+    def _differences(self) -> Iterator[FieldDiff | ObjectFieldDiff]:
+        for effect in self.recorded.effects:
+            if isinstance(effect, Altered | Dropped):
+                yield from effect.diffs
+        yield from self._uncorrected()
+        before, after = self.stored.spec.get("access") if self.stored else None, self.resource.spec.get("access")
+        if before != after and not self.outcome.blocked:
+            # It needs no statement, but decides who else may use the object.
+            yield ObjectFieldDiff("spec.access", before, after)
+
+    def _uncorrected(self) -> list[FieldDiff]:
+        if self.outcome.writer is None or self.outcome.blocked or self._own(Altered, Created):
+            return []
+        return [each for diffs in self.outcome.writer.drift.values() for each in diffs]
+
+    def _reason(self) -> str:
+        if blocked := self.outcome.blocked:
+            is_deletion = self.resource.deleting and blocked.reason is not Reason.FENCED
+            return f"the deletion is blocked: {blocked.message}" if is_deletion else blocked.message
+        if self._uncorrected():
+            return "drift is reported but not corrected"
+        messages = [each.message for each in self.events if each.reason in _OUTCOME_EVENTS]
+        if self.recorded.statements and self._has_event(Reason.ADOPTED):
+            messages.insert(0, "takes over what already exists")
+        return "; ".join(messages)
+
+    def _effect_notes(self) -> Iterator[str]:
+        kind = KINDS[self.resource.kind]
+        if self._own(Renamed):
+            yield SQL_BODIES_WARNING
+        if self._own(Dropped) and self._own(Created) and kind.recreation_cost:
+            yield f"when it is recreated, {kind.recreation_cost}"
+        for effect in (each for each in self.recorded.effects if isinstance(each, Altered)):
+            yield from (f"when {each.name} is changed, {each.cost}" for each in effect.diffs if each.cost)
+
+    def _status_notes(self) -> Iterator[str]:
+        yield from (each.message for each in self.events if each.reason in _NOTE_EVENTS)
+        if self.outcome.writer and not self.resource.deleting:
+            yield from (each.message for each in get_conditions(self.outcome.writer.resource) if each.type in NOTICES)

@@ -1,0 +1,194 @@
+"""The state that a plan assumes where it cannot read the real one: without a cluster, a Secret or a privilege.
+
+All functions take the dependencies of a `DryRun`, and write only to its API.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from datetime import datetime
+from typing import Any, Literal
+
+from freehold.api.annotations import FINALIZER
+from freehold.api.reasons import Reason
+from freehold.base.identity import Identity
+from freehold.catalog import reservations
+from freehold.catalog.resolve import Resolved, resolve
+from freehold.claims.confirmation import Token, with_entries_used
+from freehold.claims.model import Claim, ClaimSpec, GrantRecord, Holder, Proof, new_claim
+from freehold.kube.conditions import build_condition
+from freehold.kube.errors import AlreadyExists
+from freehold.kube.getter import ResourceGetter
+from freehold.kube.objects import Object
+from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
+from freehold.snowflake.model.observation import NO_TIMESTAMP, Depth, Observation
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.decide_deletion import check_drop_limit
+from freehold.snowflake.planner.diff import required_detail_queries
+from freehold.snowflake.planner.state import Absence
+from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.secrets import SecretCache
+from freehold_controllers.common.status import READY, SYNCED
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
+
+_LEFT_TO_RECONCILE = (ValueError, ReconcileError, SnowflakeError, ConfigurationError)
+"""The errors that a reconcile of the resource also meets, and reports."""
+
+
+def ready_status(resource: Object, account: str, now: datetime) -> dict[str, Any]:
+    """Return the status of a resource after a successful reconcile in the account with this display name."""
+    conditions = (
+        build_condition(each, "True", Reason.AVAILABLE, "", generation=resource.generation, previous=(), now=now)
+        for each in (READY, SYNCED)
+    )
+    dumped = [each.model_dump(mode="json", by_alias=True) for each in conditions]
+    return {**resource.status, "account": account, "observedGeneration": resource.generation, "conditions": dumped}
+
+
+async def assume_applied(deps: Dependencies, resource: Object) -> Object:
+    """Create the claims of a resource, and return it as Ready. Return it unchanged if its names cannot be resolved.
+
+    No query is sent, so the proofs match no object until `read_ahead` has replaced them.
+    """
+    kind = KINDS[resource.kind]
+    try:
+        spec = resource.parsed(kind.spec)
+        resolved = await resolve(kind, resource.namespace, spec, deps.store.get)
+    except ValueError:
+        return resource
+    if not isinstance(resolved, Resolved) or (account := resolved.provider.account) is None:
+        return resource
+    holder, provider, policies = Holder.of(kind.resource.path, resource), resolved.provider, spec.management_policies
+    identities = () if policies.observe_only else resolved.identities or ()
+    origin: Literal["created", "adopted"] = "adopted" if policies.adoption_policy == "adopt" else "created"
+    role = spec.use_role or provider.role or ""
+    proof = Proof(origin=origin, role=role, time=deps.now, provider=f"{provider.namespace}/{provider.name}")
+    claims = [_with_proof(new_claim(each, account.name, holder).spec, resource, proof) for each in identities]
+    reserved = reservations.declared_by(kind, spec, identities)
+    claims += (new_claim(each, account.name, holder, reservation=True).spec for each in reserved)
+    for claim in claims:
+        with suppress(AlreadyExists):
+            await deps.store.create(Claim(claim.identity.identity.hash, "", "", None, claim))
+    status = ready_status(resource, account.name, deps.now)
+    if resolved.parts:
+        status["fullyQualifiedName"] = str(resolved.names[0])
+    metadata = {**resource.metadata, "finalizers": [FINALIZER] if identities else []}
+    return Object({**resource.raw, "metadata": metadata, "status": status})
+
+
+def _with_proof(claim: ClaimSpec, resource: Object, proof: Proof) -> ClaimSpec:
+    kind = KINDS[resource.kind]
+    if kind.is_grant_rule:
+        record = GrantRecord(proof=proof, applied=True, grant_option=resource.spec.get("withGrantOption"))
+        return claim.model_copy(update={"grant": record})
+    if parse_bulk_transfer(claim.identity.identity.name):
+        return claim
+    spec, token = resource.parsed(kind.spec), Token.of(resource.annotations)
+    holder = claim.holder.model_copy(update={"since": proof.time})
+    claim = claim.model_copy(update={"holder": holder, "access": getattr(spec, "access", None)})
+    # The time of an attachment's proof would end all tokens. Only that of the resource itself is used.
+    fields = dict(proof) | ({"time": NO_TIMESTAMP} if kind.has_bindings else {})
+    claim = claim.with_lifecycle(
+        proof=claim.new_ownership(NO_TIMESTAMP, None, **fields), confirmed_at=token and token.issued
+    )
+    return with_entries_used(claim, kind.alter.one_time_entries(spec))
+
+
+async def keep_token(deps: Dependencies, resource: Object) -> bool:
+    """Undo that an adoption has ended the token of a resource, if it has one. Return True if it did."""
+    held = await deps.store.list_by_holder(Holder.of(KINDS[resource.kind].resource.path, resource))
+    ended = [each for each in held if each.spec.lifecycle.confirmed_at and Token.of(resource.annotations)]
+    for each in ended:
+        await deps.store.replace(each, each.spec.with_lifecycle(confirmed_at=None))
+    return bool(ended)
+
+
+async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assumed: bool) -> bool:
+    """Observe the objects of a resource, so that its reconcile waits for no query. The client must reuse its reads.
+
+    With `assumed`, each claim gets the proof for the object that has its name, or is deleted if there is none.
+
+    Returns:
+        False if the resource owns an object that is hidden, because the login has another role than the resource.
+    """
+    kind, is_listed = KINDS[resource.kind], True
+    if kind.is_grant_rule or (kind.transfer and not assumed) or resource.spec.get("paused"):
+        return is_listed
+    with suppress(*_LEFT_TO_RECONCILE):
+        managed = ManagedResource(resource, kind, resource.parsed(kind.spec))
+        login = await deps.connector.login(resource.key, *managed.provider)
+        details = required_detail_queries(kind, managed.spec, managed.tracked or ())
+        for identity, claim in await _find_objects(deps, managed):
+            client = deps.external_client(managed, login, kind.target_for(identity.name), details)
+            if claim is None:
+                await client.observe(depth)
+                continue
+            state = await client.observe_ignoring_parent(claim.spec.ownership)
+            if state is Absence.UNPROVED and client.settings.role != client.role:
+                is_listed = False
+            elif assumed:
+                await _replace_proof(deps, claim, state)
+            if isinstance(state, Observation):
+                await client.observe(depth)
+    return is_listed
+
+
+async def _find_objects(deps: Dependencies, managed: ManagedResource) -> list[tuple[Identity, Claim | None]]:
+    """Return the owned objects with their claims, or else the declared ones."""
+    if owning := [each for each in await deps.store.list_by_holder(managed.holder) if each.spec.ownership]:
+        return [(each.spec.identity.identity, each) for each in owning]
+    resolved = await resolve(managed.kind, managed.object.namespace, managed.spec, deps.store.get)
+    declared = resolved.identities or () if isinstance(resolved, Resolved) else ()
+    return [(each, None) for each in declared if not parse_bulk_transfer(each.name)]
+
+
+async def _replace_proof(deps: Dependencies, claim: Claim, state: Observation | Absence) -> None:
+    assumed = claim.spec.ownership
+    if assumed is None or not isinstance(state, Observation) or not state.has_created_on:
+        await deps.store.delete(claim)
+        return
+    value_hash = hashes.observed_value_hash(KINDS[claim.spec.holder.kind], state)
+    fields = {name: getattr(assumed, name) for name in Proof.model_fields}
+    proof = claim.spec.new_ownership(state.created_on, value_hash, **fields)
+    await deps.store.replace(claim, claim.spec.with_lifecycle(proof=proof))
+
+
+async def hash_fields(
+    deps: Dependencies, resource: Object, get: ResourceGetter, secrets: SecretCache
+) -> Mapping[str, str] | None:
+    """Return the `status.trackedParameters` of an applied resource, or None if a dependency cannot be used."""
+    kind = KINDS[resource.kind]
+    with suppress(*_LEFT_TO_RECONCILE):
+        managed = ManagedResource(resource, kind, resource.parsed(kind.spec))
+        prepared = await resolve_dependencies(managed, resource.status.get("account", ""), get, secrets)
+        return hashes.with_periods(kind, prepared.spec, prepared.field_hashes, deps.now)
+    return None
+
+
+def with_placeholders(
+    tracked: Mapping[str, str], hashed: Mapping[str, str], other: Mapping[str, str], omitted: Collection[str]
+) -> dict[str, str]:
+    """Return the tracked fields as if each Secret that cannot be read had had its placeholder as its value.
+
+    Args:
+        hashed, other: The results of `hash_fields` with that placeholder and with another one.
+        omitted: The fields that are left out of the plan.
+    """
+
+    def stem(name: str) -> str:
+        # The name of a write-only field ends with the hash of its value.
+        return name.partition("=")[0]
+
+    unread = {stem(each) for each in hashes.changed_fields(hashed, other)} & {stem(each) for each in tracked}
+    kept = {name: value for name, value in tracked.items() if stem(name) not in unread and name not in omitted}
+    return kept | {name: value for name, value in hashed.items() if stem(name) in unread}
+
+
+def drop_delay(config: Object, now: datetime, earlier_drops: int) -> str:
+    """Return the reason that the hourly limit of a ProviderConfig delays a drop of a plan, or an empty string."""
+    blocked = check_drop_limit(config, now, pending=earlier_drops)
+    return blocked.message if blocked else ""

@@ -1,0 +1,205 @@
+"""The reconciler of a dry run.
+
+A dry run takes the same steps as any reconcile. Its writes go to a `ScratchApi` and a `DryRunClient`, which show them
+to its later reads, and it skips the time that it would wait.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+
+from freehold.api.reasons import Blocked
+from freehold.base.identity import Binding, Identity, Name
+from freehold.base.locks import LocalLocks
+from freehold.catalog.resolve import claim_store
+from freehold.kube.events import EventRecorder
+from freehold.kube.memory import ScratchApi
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.effects import Created, Dropped, Effect, Renamed
+from freehold.snowflake.dry_run.client import DryRunClient, Recorded
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
+from freehold.snowflake.planner.grants.rule import parse_rule
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.registry.declaration import Declaration, account_key
+from freehold.snowflake.registry.markers import Marker, RegistryState
+from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
+from freehold_controllers.snowflake.managed.external import NameTakenCache
+from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
+from freehold_controllers.snowflake.managed.reconciler import ResourceReconciler
+from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
+from freehold_controllers.snowflake.registry.guard import RegistryGuard
+from freehold_controllers.snowflake.slices import WorkTracker
+
+_MAX_TIMER = timedelta(minutes=10)
+"""Longest period whose end a dry run includes. Undeclared grants are revoked after that time."""
+
+MAX_WAITS = 8
+"""Number of times that a dry run skips time for resources that make no progress."""
+
+_MIN_SKIP = timedelta(seconds=15)
+
+_Container = tuple[str, tuple[str, ...]]
+"""The key of an account, and the name parts of a database or schema in it, if any."""
+
+
+def time_to_skip(wait: timedelta, earlier_waits: int) -> timedelta:
+    """Return the time to skip for a wait. It doubles, so that a resource which polls reaches its deadline."""
+    return max(wait, _MIN_SKIP * (1 << earlier_waits))
+
+
+@dataclass(frozen=True, slots=True)
+class Event:
+    """An Event that a dry run would record."""
+
+    type: str
+    reason: str
+    message: str
+
+
+class Events(EventRecorder):
+    """Keeps the Events of each resource, without repetitions."""
+
+    def __init__(self) -> None:
+        self.by_key = defaultdict[Key, dict[Event, None]](dict)
+
+    def record(self, regarding: Object, type: str, reason: str, note: str, **_: str) -> None:  # noqa: A002
+        self.by_key[regarding.key][Event(type, str(reason), note)] = None
+
+
+@dataclass
+class DryRunGuard(RegistryGuard):
+    """Reads the registry, and keeps the markers that it would rewrite in memory."""
+
+    _rewritten: dict[str, Marker | None] = field(default_factory=dict)
+
+    async def _read_one(self, declared: Declaration, identity: Identity) -> RegistryState:
+        state = await super()._read_one(declared, identity)
+        if identity.hash in self._rewritten:
+            state.record(identity.hash, self._rewritten[identity.hash])
+        return state
+
+    async def _write(self, _: Declaration, state: RegistryState, identity: Identity, marker: Marker | None, /) -> bool:
+        if identity.hash in state.comments:
+            self._rewritten[identity.hash] = marker
+            state.record(identity.hash, marker)
+        return True
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """The result of one reconcile.
+
+    Attributes:
+        writer: Has what the reconcile found out, such as drift. None if the resource is gone.
+        wait: The time after which another reconcile does more, or None.
+    """
+
+    writer: ManagedStatusWriter | None = None
+    blocked: Blocked | None = None
+    wait: timedelta | None = None
+
+
+class DryRun(ResourceReconciler):
+    """Reconciles resources in memory.
+
+    Attributes:
+        deps: The dependencies of the reconciles.
+    """
+
+    def __init__(self, deps: Dependencies, kube: ScratchApi, guard: DryRunGuard | None = None) -> None:
+        """Replace each dependency that could write, or that would remember the dry run. `kube` replaces the cluster."""
+        self.kube, self.snowflake, self.events = kube, DryRunClient(deps.snowflake), Events()
+        self.deps = replace(
+            deps,
+            kube=kube,
+            store=claim_store(kube),
+            snowflake=self.snowflake,
+            registry=guard or deps.registry.copy_as(DryRunGuard, kube),
+            recorder=self.events,
+            read_only=False,
+            locks=LocalLocks(),
+            taken_names=NameTakenCache(),
+            work=WorkTracker(),
+        )
+        super().__init__(self.deps)
+        self._outcomes: dict[Key, Outcome] = {}
+        self._patterns: dict[_Container, set[Key]] | None = None
+
+    async def run(self, key: Key, not_before: float = math.inf) -> Outcome:
+        """Reconcile a resource once. Raises `ApiError` if the cluster cannot be read."""
+        with suppress(RetryableError):
+            await self(key, not_before)
+        outcome = self._outcomes.pop(key, Outcome())
+        if outcome.writer:
+            self.snowflake.end_attempt(self.recorded(outcome.writer.resource))
+        return outcome
+
+    def recorded(self, resource: Object) -> Recorded:
+        """Return the statements of a resource so far."""
+        return self.snowflake.recorded[QueryTag(resource.kind, resource.namespace, resource.name, resource.uid)]
+
+    def find_affected(self, resource: Object, effects: Iterable[Effect]) -> set[Key]:
+        """Return the holders of the cached claims that name, or may select, an object that a resource has changed.
+
+        The controllers reconcile these too, after a watch event or in their next resync.
+        """
+        config = self.deps.reflectors[PROVIDER_CONFIG.kind].store.get(provider_ref(resource))
+        account, affected = account_key(config) if config else "", set[Key]()
+        for identity in (each for effect in effects for each in _changed_objects(account, effect)):
+            followers = self.deps.claim_index.followers_of(identity).values()
+            affected.update(each.holder for each in followers if not each.released)
+            for depth in range(len(identity.parts) + 1):
+                affected |= self._find_patterns().get((account, identity.parts[:depth]), set())
+        return affected
+
+    def _find_patterns(self) -> Mapping[_Container, set[Key]]:
+        """Return the holders of the claims on many objects, by the container that they name. It is computed once."""
+        if self._patterns is None:
+            self._patterns = defaultdict(set)
+            for holder, claims in self.deps.claim_index.holders.items():
+                key = Key(*holder[1:])
+                for identity in self.deps.claim_index.identities(claims) if KINDS[key.kind].has_bindings else ():
+                    for prefix in _pattern_prefixes(key, identity):
+                        self._patterns[identity.account, prefix].add(key)
+        return self._patterns
+
+    async def reconcile_steps(self, ctx: ReconcileContext) -> None:
+        await super().reconcile_steps(ctx)
+        wait = min((each for each in ctx.timers if each <= _MAX_TIMER), default=None)
+        self._outcomes[ctx.writer.resource.key] = Outcome(ctx.writer, None, wait)
+
+    async def after_failure(self, ctx: ReconcileContext, blocked: Blocked, /) -> Blocked:
+        blocked = await super().after_failure(ctx, blocked)
+        self._outcomes[ctx.writer.resource.key] = Outcome(ctx.writer, blocked, blocked.retry_after)
+        return blocked
+
+
+def _changed_objects(account: str, effect: Effect) -> Iterator[Identity]:
+    """Yield the objects that an effect creates, renames, drops or transfers, under their old and new names."""
+    if not isinstance(effect, Created | Renamed | Dropped):
+        return
+    target = effect.target
+    if target.binding is None:
+        identity = Identity(account, effect.kind.object_class, Name(target.parts, target.arguments))
+        yield identity
+        if isinstance(effect, Renamed):
+            yield identity.with_name(effect.name)
+    elif effect.kind.transfer:
+        yield from Identity(account, "", target.binding).named_objects[-1:]
+
+
+def _pattern_prefixes(holder: Key, claimed: Identity) -> list[tuple[str, ...]]:
+    """Return the containers in which a claim of a binding applies to objects that it does not name."""
+    if scope := parse_bulk_transfer(claimed.name):
+        return [scope.container]
+    if not (KINDS[holder.kind].is_grant_rule and isinstance(claimed.name, Binding) and claimed.is_bulk):
+        return []
+    return [each.prefix for each in parse_rule(claimed.name)[1] if each.is_pattern]

@@ -1,0 +1,56 @@
+"""The statements that create the object of a spec in an empty account. They need no cluster and no connection."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator
+from typing import TypeVar
+
+from freehold.api.common import ResourceRef
+from freehold.base.identity import Binding
+from freehold.base.sql import Sql
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.object_scope import parse_bulk_transfer
+from freehold.snowflake.model.references import find_references, with_resolved_names
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner.diff import spec_warnings
+from freehold.snowflake.planner.grants.rule import parse_rule
+from freehold.snowflake.planner.grants.statements import offline_statements
+from freehold.snowflake.planner.simulate import plan_create
+
+T = TypeVar("T")
+
+SpecFinder = Callable[[ResourceRef], SnowflakeSpec]
+"""Returns the spec of a referenced resource, or raises the caller's own error."""
+
+
+def creation_script(kind: Kind, spec: SnowflakeSpec, namespace: str, find: SpecFinder) -> tuple[list[Sql], list[str]]:
+    """Return the statements for a valid spec, and any warnings. Raises InvalidName."""
+    references = {
+        each.field: _resolve(KINDS[each.kind].resolve_name_parts(find(each), each.namespace, KINDS), find)
+        for each in find_references(spec, namespace)
+    }
+    resolved_spec, warnings = with_resolved_names(spec, references), list(spec_warnings(kind, spec))
+    names = _resolve(kind.resolve_names(spec, namespace, KINDS), find)
+    if kind.is_grant_rule:
+        rules = [each for each in names if isinstance(each, Binding)]
+        if any(each.is_pattern and not each.only_later for rule in rules for each in parse_rule(rule)[1]):
+            warnings.append("a pattern also gets grants on the objects that it matches, which are not known offline")
+        return list(offline_statements(rules, grant_option=bool(getattr(spec, "with_grant_option", None)))), warnings
+    statements: list[Sql] = []
+    for name in names:
+        if scope := parse_bulk_transfer(name):
+            warnings.append(f"{name} is granted on each object separately; list the objects with {scope.query()}")
+        else:
+            statements += plan_create(kind, kind.target_for(name), resolved_spec)
+    return statements, warnings
+
+
+def _resolve(resolution: Generator[ResourceRef, SnowflakeSpec, T], find: SpecFinder) -> T:
+    try:
+        reference = next(resolution)
+        while True:
+            reference = resolution.send(find(reference))
+    except StopIteration as done:
+        result: T = done.value
+        return result

@@ -1,0 +1,94 @@
+"""The names of other objects in the cells of a row, after the renames and drops of a dry run.
+
+Snowflake refers to objects by ID, so it prints their new names. It never rewrites SQL text or the defaults of a user.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import partial
+
+from freehold.base.identifiers import printed_forms, qualified, qualified_as_needed, quote, unquote
+from freehold.snowflake.dry_run.changes import Changes, ObjectName, class_of
+from freehold.snowflake.model.observation import Row, parse_argument_types
+
+_NAME_COLUMNS = (
+    ("policy_db", "policy_schema", "policy_name"),
+    ("ref_database_name", "ref_schema_name", "ref_entity_name"),
+    ("ref_entity_database_name", "ref_entity_schema_name", "ref_entity_name"),
+    ("metric_database_name", "metric_schema_name", "metric_name"),
+    ("tag_database", "tag_schema", "tag_name"),
+    ("object_database", "object_schema", "object_name"),
+    ("pk_database_name", "pk_schema_name", "pk_table_name"),
+    ("fk_database_name", "fk_schema_name", "fk_table_name"),
+    ("database_name", "schema_name", "table_name"),
+)
+"""The columns that have the parts of one name."""
+
+_PART = r'(?:"(?:[^"]|"")+"|[\w$-]+)'
+_DOTTED_NAME = re.compile(rf"{_PART}(?:\.{_PART})+")
+_SQL_TEXT = re.compile(r"[\w)*]\s+[\w(*\"']")
+
+
+def with_current_names(changes: Changes, row: Row, object_class: str = "") -> Row | None:
+    """Return a row with current names, or None if it is about an object that was dropped.
+
+    `object_class` is that of the object in the `name` column, if the row is from a listing of objects.
+    """
+    if not changes.names:
+        return row
+    cells = {column: _rename_cell(changes, row, column) for column in row} if changes.renamed else dict(row)
+    own = ("catalog_name" if "catalog_name" in row else "database_name", "schema_name", "name")
+    for columns in (*_NAME_COLUMNS, own):
+        present = [each for each in columns if row.get(each)]
+        if columns[-1] not in present or not (len(present) > 1 or object_class):
+            continue
+        parts = tuple(str(row[each]) if each == "name" else unquote(str(row[each])) for each in present)
+        is_own = columns is own and object_class
+        arguments = parse_argument_types(row) if "arguments" in row else None
+        name = ObjectName(object_class, parts, arguments) if is_own else _guess_type(changes, parts)
+        if (current := changes.to_current(name)) is None:
+            return None
+        cells |= {column: new for column, old, new in zip(present, parts, current.parts, strict=True) if old != new}
+        if is_own and current.arguments is not None:
+            cells["arguments"] = str(row["arguments"]).replace(parts[-1], current.parts[-1], 1)
+    return cells
+
+
+def _guess_type(changes: Changes, parts: tuple[str, ...]) -> ObjectName:
+    """Return the changed object with these name parts. Few rows give a type, and few names have several."""
+    names = (ObjectName(each, parts) for each in {name.type for name in changes.names})
+    return min((each for each in names if each in changes.names), default=ObjectName("", parts))
+
+
+def _rename_cell(changes: Changes, row: Row, column: str) -> object:
+    value, label = row[column], str(row.get("property") or row.get("key") or column).lower()
+    if not isinstance(value, str) or label.startswith(("default_", "comment")) or _SQL_TEXT.search(_unquoted(value)):
+        return value
+    for stored in (each for each in changes.renamed if len(each.parts) == 1):
+        is_about_type = stored.type.rpartition(" ")[2].lower() in label or (stored.type, label) == ("ROLE", "owner")
+        if is_about_type and column not in ("property", "key") and (new := changes.names[stored]):
+            forms = "|".join(map(re.escape, printed_forms(*stored.parts)))
+            value = re.sub(rf"(?<![\w$.])(?:{forms})(?![\w$.])", partial(_like, new), value)
+    return _DOTTED_NAME.sub(lambda found: _rename_dotted(changes, found[0]), value)
+
+
+def _unquoted(text: str) -> str:
+    return re.sub(r'"[^"]*"', '"', text)
+
+
+def _like(name: str, old: re.Match[str]) -> str:
+    """Return a name that is quoted if the old one was."""
+    return quote(name) if old[0].startswith('"') else name
+
+
+def _rename_dotted(changes: Changes, text: str) -> str:
+    """Return a qualified name with current parts. A suffix stays, as in `DB.S.SEQUENCE.NEXTVAL`."""
+    printed = re.findall(_PART, text)
+    parts = tuple(map(unquote, printed[:3]))
+    name = _guess_type(changes, parts) if parts[2:] else ObjectName(class_of("SCHEMA"), parts)
+    current = changes.to_current(name)
+    if current is None or current.parts == parts:
+        return text
+    spell = qualified if all(each.startswith('"') for each in printed[:3]) else qualified_as_needed
+    return ".".join((spell(current.parts), *printed[3:]))

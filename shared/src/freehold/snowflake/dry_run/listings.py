@@ -1,0 +1,233 @@
+"""The one function that applies the changes of a dry run to the result of a query.
+
+It reads the queries that Freehold builds, in which all names are quoted. Snowflake gets them with stored names.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from datetime import datetime
+
+from freehold.api.resource import plural
+from freehold.base import sql
+from freehold.base.identifiers import qualified, quote, split, unquote, with_arguments
+from freehold.base.identity import split_arguments
+from freehold.base.sql import Sql
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
+from freehold.snowflake.dry_run.cells import with_current_names
+from freehold.snowflake.dry_run.changes import Changes, GrantState, NewObject, ObjectName, class_of
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee, parse_grantee, parse_row
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind, ObjectKind
+from freehold.snowflake.model.observation import Row, parse_argument_types
+from freehold.snowflake.sql.securables import SECURABLES
+
+Read = Callable[[Sql], Awaitable[Sequence[Row]]]
+
+_NAME = r'"(?:[^"]|"")+"(?:\."(?:[^"]|"")+")*'
+_LITERAL = r"'(?:[^'\\]|\\.|'')*'"
+_GRANTS = re.compile(rf"SHOW (FUTURE )?GRANTS (TO|ON|OF|IN) ([A-Z ]+?)(?: ({_NAME})(?:\((.*)\))?)?", re.DOTALL)
+_OBJECTS = re.compile(
+    rf"SHOW (?P<types>[A-Z ]+?)(?P<history> HISTORY)?(?P<like> LIKE {_LITERAL})?"
+    rf"(?: IN (?:ACCOUNT|(?:DATABASE|SCHEMA) (?P<container>{_NAME})))?(?: LIMIT \d+)?(?P<page> FROM {_LITERAL})?",
+    re.DOTALL,
+)
+_NAMES = re.compile(rf"(?P<literal>{_LITERAL})|(?:(?P<type>[A-Z][A-Z ]*) )?(?P<name>{_NAME})", re.DOTALL)
+_DESCRIBE_TABLE = re.compile(rf"DESCRIBE TABLE ({_NAME})")
+
+
+def _listed_as(kind: Kind) -> set[str]:
+    """Return the keywords of the SHOW statements that list the objects of a kind."""
+    if not isinstance(kind, ObjectKind):
+        return set()
+    names = {kind.type.plural or plural(kind.type.keyword)}
+    if kind.securable in SECURABLES:
+        names |= {SECURABLES[kind.securable].plural, f"USER {SECURABLES[kind.securable].plural}"}
+    return names | {"OBJECTS"} if class_of(kind.securable) == "TABLE" else names
+
+
+_LISTED_AS = {kind.name: _listed_as(kind) for kind in KINDS.values()}
+_CLASS_BY_LISTING = {each.plural: class_of(each.keyword) for each in SECURABLES.values()} | {
+    each: class_of(kind.securable) for kind in KINDS.values() for each in _LISTED_AS[kind.name]
+}
+
+
+def not_found(name: ObjectName) -> SnowflakeError:
+    """Return Snowflake's error for an object that the dry run has dropped or renamed."""
+    message = f"{name.type.capitalize()} '{'.'.join(name.parts)}' does not exist or not authorized."
+    return SnowflakeError(message, number=2003, sqlstate="02000")
+
+
+async def read_changed(changes: Changes, query: Sql, read: Read, now: datetime) -> Sequence[Row]:
+    """Return the rows that a query would have after the changes. `now` is the time at which objects were dropped.
+
+    Raises:
+        SnowflakeError: As `read` does, or because the query names an object that is gone.
+    """
+    if grants := _GRANTS.fullmatch(query.text):
+        return await _read_grants(changes, grants, read)
+    if (objects := _OBJECTS.fullmatch(query.text)) and objects["types"] in _CLASS_BY_LISTING:
+        return await _read_objects(changes, objects, read, now)
+    if described := _DESCRIBE_TABLE.fullmatch(query.text):
+        table = changes.to_stored(ObjectName("TABLE", split(described[1])))
+        if table in changes.columns:
+            return [{"name": each} for each in changes.columns[table]]
+    rows = await _read_stored(changes, query.text, read)
+    return [row for each in rows if (row := with_current_names(changes, each))]
+
+
+def object_row(changes: Changes, stored: ObjectName, new: NewObject) -> Row | None:
+    """Return the SHOW row of a new object, or None if it was dropped again."""
+    if (current := changes.to_current(stored)) is None:
+        return None
+    *container, name = current.parts
+    row = {**new.row, "name": name, **dict(zip(("database_name", "schema_name"), container, strict=False))}
+    if current.arguments is not None:
+        # SHOW quotes the containers only of functions and procedures.
+        row |= {"arguments": with_arguments(name, current.arguments), "schema_name": quote(container[1])}
+    return with_owner(changes, stored, row)
+
+
+def with_owner(changes: Changes, stored: ObjectName, row: Row) -> Row:
+    """Return the SHOW row of an object with the owner that the dry run has given it, if any."""
+    owner = changes.owners.get(Grant("OWNERSHIP", stored.type, stored.parts, False, stored.arguments))
+    return {**row, "owner": owner.parts[-1], "owner_role_type": owner.type.replace(" ", "_")} if owner else row
+
+
+async def _read_stored(changes: Changes, text: str, read: Read) -> Sequence[Row]:
+    """Send a query with stored names. One about a new object has no rows, and is not sent."""
+    named: list[ObjectName] = []
+
+    def to_stored(name: ObjectName) -> str:
+        if (stored := changes.to_stored(name)) is None:
+            raise not_found(name)
+        named.append(stored)
+        return qualified(stored.parts)
+
+    def replace(found: re.Match[str]) -> str:
+        if found["name"]:
+            # Without a type, the name is that of the database whose INFORMATION_SCHEMA is queried.
+            name = ObjectName(class_of(found["type"] or "DATABASE"), split(found["name"]))
+            return found[0].removesuffix(found["name"]) + to_stored(name)
+        value = found["literal"][1:-1].replace("''", "'").replace("\\\\", "\\")
+        if not re.fullmatch(_NAME, value):
+            return found[0]
+        names = [ObjectName(each, split(value)) for each in sorted({"", *(each.type for each in changes.names)})]
+        name = next((each for each in names if changes.to_stored(each) != changes.to_stored(names[0])), names[0])
+        return sql.literal(to_stored(name)).text
+
+    text = _NAMES.sub(replace, text)
+    return () if any(each.is_new for each in named) else await read(sql.keywords(text))
+
+
+async def _read_objects(changes: Changes, query: re.Match[str], read: Read, now: datetime) -> Sequence[Row]:
+    object_class, parts = _CLASS_BY_LISTING[query["types"]], split(query["container"]) if query["container"] else ()
+    text = query[0]
+    if query["like"] and any(each.type == object_class for each in changes.renamed):
+        # A pattern matches other names anyway, so the caller selects its rows.
+        text = text.replace(query["like"], "", 1)
+    listed = await _read_stored(changes, text, read)
+    if len(listed) == SHOW_ROW_LIMIT:
+        # The caller must see that the result is cut.
+        return listed
+    rows = []
+    for row in listed:
+        if current := with_current_names(changes, row, object_class):
+            rows.append(with_owner(changes, _stored_name(object_class, row), current))
+        elif query["history"]:
+            rows.append({**row, "dropped_on": row.get("dropped_on") or now})
+    container = changes.to_stored(ObjectName(CONTAINER_TYPES[len(parts)], parts))
+    for stored, new in changes.created_in(container.parts) if container and not query["page"] else ():
+        if query["types"] in _LISTED_AS[new.kind.name]:
+            rows += filter(None, [object_row(changes, stored, new)])
+    return rows
+
+
+def _stored_name(object_class: str, row: Row) -> ObjectName:
+    containers = row.get("database_name") or row.get("catalog_name"), row.get("schema_name")
+    parts = (*(unquote(str(each)) for each in containers if each), str(row.get("name")))
+    return ObjectName(object_class, parts, parse_argument_types(row) if "arguments" in row else None)
+
+
+async def _read_grants(changes: Changes, query: re.Match[str], read: Read) -> Sequence[Row]:
+    future, relation, object_type, name, arguments = query.groups()
+    current = ObjectName(class_of(object_type), split(name) if name else ())
+    if arguments is not None:
+        current = current._replace(arguments=split_arguments(arguments))
+    if (subject := changes.to_stored(current)) is None:
+        raise not_found(current)
+    text = query[0].replace(name, qualified(subject.parts), 1) if name else query[0]
+    listed = () if subject.is_new else await read(sql.keywords(text))
+    if len(listed) == SHOW_ROW_LIMIT:
+        return listed
+    changed = dict(_changed_grants(changes, subject, relation, future=bool(future)))
+    rows: list[Row] = []
+    unlisted = set(changed)
+    for row in listed:
+        if (held := _parse_held(subject, relation, row)) is None:
+            rows.append(row)
+        elif not changes.is_revoked(*held) and (named := changes.to_current_grant(*held)):
+            unlisted.discard(key := (held[0], held[1].canonical))
+            option = {"grant_option": str(changed[key].grant_option).lower()} if key in changed else {}
+            rows.append({**row, **option, **(_name_cells(*named) if named != held else {})})
+    new = ((changes.to_current_grant(key[0], each.grant), each) for key, each in changed.items() if key in unlisted)
+    return [*rows, *(_grant_row(*named, state) for named, state in new if named)]
+
+
+def _changed_grants(
+    changes: Changes, subject: ObjectName, relation: str, *, future: bool
+) -> Iterator[tuple[tuple[Grantee, Grant], GrantState]]:
+    """Yield the grants that the dry run has made or changed, and that belong in a listing. Names are stored ones."""
+    if relation == "TO":
+        grantee = Grantee(subject.type, subject.parts)
+        held = [(grantee, each) for each in changes.by_grantee.get(grantee, ())]
+    else:
+        held = sorted(changes.by_object.get(subject, ()), key=str)
+    for grantee, grant in held:
+        is_listed = (grant.future and not grant.is_inherited) == future and (relation != "OF" or grant.is_membership)
+        if is_listed and (state := changes.by_grantee[grantee][grant]):
+            yield (grantee, grant), state
+
+
+def _parse_held(subject: ObjectName, relation: str, row: Row) -> tuple[Grantee, Grant] | None:
+    """Return the grantee and the grant in a row of a listing, or None if it is not recognized."""
+    if relation == "TO":
+        grantee: Grantee | None = Grantee(subject.type, subject.parts)
+    else:
+        typed = {**row, "granted_to": row.get("granted_to") or row.get("grant_to")}
+        grantee = parse_grantee(subject.parts[0] if subject.parts else "", typed)
+    grant = Grant("USAGE", subject.type, subject.parts) if relation == "OF" else parse_row(row)
+    if grant is None and row.get("role"):
+        grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))
+    return (grantee, grant) if grantee and grant else None
+
+
+def _name_cells(grantee: Grantee, grant: Grant) -> dict[str, object]:
+    """Return the cells with the names of a grant, as an account prints them that quotes all names."""
+    name = with_arguments(qualified(grant.parts), grant.arguments)
+    cells: dict[str, object] = {"grantee_name": qualified(grantee.parts), "name": name}
+    if grant.is_inherited:
+        columns = ("inherited_from_database", "inherited_from_schema")
+        return cells | dict(zip(columns, map(quote, grant.parts), strict=False)) | {"name": ""}
+    if grant.future:
+        return cells | {"name": f"{name}.<{grant.type.replace(' ', '_')}>"}
+    return cells | {"role": name} if grant.is_membership else cells
+
+
+def _grant_row(grantee: Grantee, grant: Grant, state: GrantState) -> Row:
+    """Return a row for any listing of a grant. Source of the columns: "SHOW GRANTS" in the SQL reference."""
+    object_type, grantee_type = grant.type.replace(" ", "_"), grantee.type.replace(" ", "_")
+    row = _name_cells(grantee, grant) | {
+        "created_on": state.time,
+        "privilege": grant.privilege,
+        "grant_option": str(state.grant_option).lower(),
+    }
+    if grant.future and not grant.is_inherited:
+        return row | {"grant_on": object_type, "grant_to": grantee_type}
+    row |= {"granted_on": object_type, "granted_to": grantee_type, "granted_by": state.grantor}
+    if grant.is_inherited:
+        row |= {"is_inherited": "true", "inherited_from": CONTAINER_TYPES[len(grant.parts)]}
+        row["privilege"] = grant.privilege.partition(" ")[2]
+    return row

@@ -58,6 +58,9 @@ def load_connection(name: str | None, environment: Mapping[str, str]) -> Connect
     tables = connections.items() if isinstance(connections, dict) else ()
     by_name = {key: value for key, value in tables if isinstance(value, dict)}
     name = name or environment.get("SNOWFLAKE_DEFAULT_CONNECTION_NAME") or config.get("default_connection_name")
+    if not name and "SNOWFLAKE_ACCOUNT" in environment:
+        # A pipeline has no file, and sets all values in variables.
+        by_name.setdefault("default", {})
     if (name := str(name or "default")) not in by_name:
         remedy = f"use --connection with one of: {', '.join(by_name)}" if by_name else "add it to that file"
         raise ConnectionNotFound(f"connection {name!r} not found in {file}; {remedy}")

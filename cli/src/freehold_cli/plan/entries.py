@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from freehold.api.reasons import Reason
+from freehold.base.identifiers import qualified
+from freehold.base.text import format_names
 from freehold.kube.conditions import get_conditions
-from freehold.kube.objects import Object
-from freehold.snowflake.client.effects import Altered, Created, Disabled, Dropped, Effect, Renamed
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.effects import Altered, Created, Disabled, Dropped, Effect, Granted, Renamed
 from freehold.snowflake.dry_run.client import Recorded
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.steps import FieldDiff
@@ -19,6 +22,9 @@ from freehold_controllers.snowflake.dry_run.reconciler import Event, Outcome
 SQL_BODIES_WARNING = (
     "SQL bodies are not rewritten; update the views, routines, tasks, pipes and policies that use the old name"
 )
+
+_POSTPONING = (Reason.RECONCILE_PAUSED, Reason.TRANSFER_PENDING)
+"""The reasons for which a resource waits because its manifests say so."""
 
 _OUTCOME_EVENTS = (Reason.RELEASED, Reason.CLAIM_TRANSFERRED)
 """The Events that say what becomes of an object for which no statement is sent."""
@@ -33,6 +39,7 @@ class Reconciled:
         stored: The resource before the apply, or None if it is new.
         resource: The resource before its first reconcile.
         outcome: The result of its last reconcile.
+        moved: The names of the objects and bindings that other resources have taken over from it, by those.
     """
 
     stored: Object | None
@@ -40,6 +47,7 @@ class Reconciled:
     outcome: Outcome
     recorded: Recorded
     events: Sequence[Event]
+    moved: Mapping[Key, Sequence[str]]
 
     def to_entry(self, notes: Iterable[str]) -> PlanEntry:
         """Return the entry. `notes` come before its own."""
@@ -74,7 +82,7 @@ class Reconciled:
 
     def _action(self, differences: Sequence[FieldDiff | ObjectFieldDiff]) -> PlanAction:
         blocked = self.outcome.blocked
-        if blocked and blocked.reason not in (Reason.RECONCILE_PAUSED, Reason.FENCED):
+        if blocked and blocked.reason not in (*_POSTPONING, *([Reason.FENCED] if self.resource.deleting else [])):
             return PlanAction.DENY
         if self.recorded.statements:
             return self._action_with_statements()
@@ -117,7 +125,9 @@ class Reconciled:
             return f"the deletion is blocked: {blocked.message}" if is_deletion else blocked.message
         if self._uncorrected():
             return "drift is reported but not corrected"
-        messages = [each.message for each in self.events if each.reason in _OUTCOME_EVENTS]
+        messages = [f"{format_names(names)} is kept, and moves to {key}" for key, names in self.moved.items()]
+        said = (Reason.RELEASED,) if self.moved else _OUTCOME_EVENTS
+        messages += (each.message for each in self.events if each.reason in said)
         if self.recorded.statements and self._has_event(Reason.ADOPTED):
             messages.insert(0, "takes over what already exists")
         return "; ".join(messages)
@@ -132,6 +142,31 @@ class Reconciled:
             yield from (f"when {each.name} is changed, {each.cost}" for each in effect.diffs if each.cost)
 
     def _status_notes(self) -> Iterator[str]:
+        yield from self.recorded.notes
         yield from (each.message for each in self.events if each.reason in _NOTE_EVENTS)
         if self.outcome.writer and not self.resource.deleting:
             yield from (each.message for each in get_conditions(self.outcome.writer.resource) if each.type in NOTICES)
+
+
+def with_order_notes(entries: Sequence[PlanEntry]) -> Iterator[PlanEntry]:
+    """Note the future grants on schemas that compete with those which another resource makes on their database."""
+
+    def futures(entry: PlanEntry, depth: int) -> set[tuple[str, tuple[str, ...]]]:
+        granted = (grant for each in entry.effects if isinstance(each, Granted) for grant in each.grants)
+        return {(each.type, each.parts) for each in granted if each.future and len(each.parts) == depth}
+
+    on_databases = defaultdict[tuple[str, tuple[str, ...]], set[Key]](set)
+    for entry in entries:
+        for each in futures(entry, 1):
+            on_databases[each].add(entry.resource)
+    for entry in entries:
+        competing = (parts for type_, parts in futures(entry, 2) if on_databases[type_, parts[:1]] - {entry.resource})
+        if schemas := sorted(set(map(qualified, competing))):
+            note = (
+                f"the future grants in {format_names(schemas)} depend on the order of the reconciles, because another "
+                "manifest declares future grants on the database. They either disable those there, or are not made. "
+                "To keep those of the database, apply that manifest first."
+            )
+            yield replace(entry, notes=(*entry.notes, note))
+        else:
+            yield entry

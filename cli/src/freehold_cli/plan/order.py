@@ -11,12 +11,14 @@ from functools import partial
 from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
+from freehold.claims.model import CLAIM
 from freehold.kube.conditions import is_current
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli.plan.cluster import PlanApi
 from freehold_controllers.common.claim_moves import PointerFollower
+from freehold_controllers.common.dependencies import holder_key
 from freehold_controllers.common.status import READY
 from freehold_controllers.snowflake.dry_run.reconciler import MAX_WAITS, DryRun, Outcome, time_to_skip
 
@@ -55,6 +57,7 @@ class Scheduler:
     async def run(self, keys: Iterable[Key]) -> None:
         """Reconcile until each resource has succeeded, or is blocked whatever time passes."""
         self._queue.update(keys)
+        self._retry(key for key, each in self._progress_at.items() if each != self._progress)
         waits = 0
         while waits < MAX_WAITS:
             before = self._progress
@@ -111,7 +114,10 @@ class Scheduler:
         if outcome.blocked is None:
             self._finished.add(key)
             return
-        for each in self._run.deps.tracker.dependencies_of(key):
+        claims = self._run.deps.reflectors[CLAIM.kind].store
+        for tracked in self._run.deps.tracker.dependencies_of(key):
+            claim = claims.get(("", tracked.name)) if tracked.kind == CLAIM.kind else None
+            each = holder_key(claim) if claim else tracked
             if each.kind in KINDS and each not in self.resources:
                 await self._enqueue_unless_ready(each)
 

@@ -23,7 +23,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import admit_change
 from freehold_cli.manifests import apply_manifest, error_messages
 from freehold_cli.plan.cluster import PlanApi, changed_fields, path_of
-from freehold_cli.plan.entries import Reconciled
+from freehold_cli.plan.entries import Reconciled, with_order_notes
 from freehold_cli.plan.manifests import deny
 from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES, Scheduler, rank
 from freehold_cli.plan.output import PlanAction, PlanEntry, Risk, Unknown
@@ -60,6 +60,7 @@ class SnowflakePlan:
         self._base: dict[Key, Object] = {}
         self._base_secrets, self._adopts_all = secrets, api.cluster is None
         self._is_listed: dict[Key, bool] = {}
+        self._held: Mapping[Key, Collection[str]] = {}
         self._unread: dict[Key, str] = {}
 
     async def assume_applied(self, base: Manifests, secrets: PlanSecrets) -> None:
@@ -76,7 +77,7 @@ class SnowflakePlan:
         """
         changed, moved = set[Key](), set(removed)
         for key, manifest in manifests.items():
-            stored, spec = await self._api.find(key), manifest.get("spec", {})
+            stored = await self._api.find(key)
             is_synced = stored is not None and is_current(stored, READY) and is_current(stored, SYNCED)
             if (
                 manifest != base.get(key)
@@ -84,7 +85,7 @@ class SnowflakePlan:
                 or changed_fields(stored, Object(dict(manifest)))
             ):
                 changed.add(key)
-            if stored and stored.spec.get("name") != spec.get("name"):
+            if _is_renamed(stored, manifest):
                 moved.add(key)
         for key in manifests.keys() - changed if moved else ():
             if not moved.isdisjoint(_dependencies(apply_manifest(manifests[key], None))):
@@ -100,12 +101,15 @@ class SnowflakePlan:
             self._stored[key] = await self._api.find(key)
         await _for_each(self._read_ahead, [key for key, each in self._stored.items() if each])
         roles = {role for key in self._stored for role in self._find_revoking_roles(key)}
+        self._held = {key: self._deps.claim_index.held_by(_holder(each)) for key, each in self._stored.items() if each}
         await self._apply(manifests, denied)
         for each in filter(None, [await self._api.find(key) for key in removed]):
             self._api.request_deletion(each)
         admitted = [key for key in self._stored if key not in self._denied]
         await _for_each(self._read_ahead, admitted)
-        await self._scheduler.run(admitted)
+        # A spec that has the new name of another object is only valid once that is renamed.
+        await self._scheduler.run([key for key in admitted if _is_renamed(self._stored[key], manifests.get(key))])
+        await self._scheduler.run(key for key in admitted if key not in self._scheduler.outcomes)
         # A role finds its undeclared grants only when all rules and objects are as they will stay.
         await self._scheduler.run(roles | {key for key, each in self._scheduler.resources.items() if _revokes(each)})
         if count := len(self._scheduler.unreadable):
@@ -113,8 +117,8 @@ class SnowflakePlan:
         entries = [*self._denied.values(), *map(self._build_entry, self._scheduler.resources)]
         entries.sort(key=lambda each: (rank(each.resource.kind, each.resource in removed), each.resource))
         failed = {*denied, *(each.resource for each in entries if each.action is PlanAction.DENY)}
-        shown = (each for each in entries if each.resource in self._stored or self._is_affected(each))
-        return [self._finish(each, manifests.get(each.resource), failed) for each in shown]
+        shown = [each for each in entries if each.resource in self._stored or self._is_affected(each)]
+        return [self._finish(each, manifests.get(each.resource), failed) for each in with_order_notes(shown)]
 
     # --- Admission ---
 
@@ -122,7 +126,9 @@ class SnowflakePlan:
         """Store all manifests, so that their order does not matter. Then take back those that the webhook denies."""
         applied = [self._api.store_manifest(each, await self._api.find(key)) for key, each in manifests.items()]
         # Of two resources that declare one object, a stored one has precedence.
-        for resource in sorted(applied, key=lambda each: (self._stored[each.key] is None, each.key)):
+        for resource in sorted(
+            applied, key=lambda each: (not self._stored[each.key], rank(each.kind, False), each.key)
+        ):
             key, stored = resource.key, self._stored[resource.key]
             if cause := next((each for each in _dependencies(resource) if each in denied), None) if denied else None:
                 self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
@@ -143,6 +149,10 @@ class SnowflakePlan:
         for each in findings:
             if rival := _declared_elsewhere(each, resource.key, declared):
                 return [rival]
+            if each.severity is Severity.UNDECIDED and Cause.DEPENDENCY in (each.cause, each.reason):
+                # The other resource is reconciled in the plan too.
+                self._notes[resource.key] += each.messages
+                return ()
             # The reconcile reports a missing dependency and the transfer of a claim.
             if each.severity is Severity.WARNING and not (each.claim or Cause.DEPENDENCY in (each.cause, each.reason)):
                 self._notes[resource.key] += each.messages
@@ -251,12 +261,22 @@ class SnowflakePlan:
         stored, events = self._stored.get(key, resource), list(run.events.by_key[key])
         if self._adopts_all:
             events = [each for each in events if each.reason != Reason.ADOPTED]
-        reconciled = Reconciled(stored, resource, self._scheduler.outcomes[key], run.recorded(resource), events)
+        reconciled = Reconciled(
+            stored, resource, self._scheduler.outcomes[key], run.recorded(resource), events, self._find_moved(key)
+        )
         entry = reconciled.to_entry(self._notes[key])
         entry = replace(
             entry, before=stored.spec if stored else None, after=None if resource.deleting else resource.spec
         )
         return self._from_specs(entry, stored, resource) if key in self._unread else entry
+
+    def _find_moved(self, key: Key) -> Mapping[Key, Sequence[str]]:
+        """Return the names of the claims that a resource has passed on, by their new holder."""
+        moved, claims = defaultdict[Key, list[str]](list), self._deps.reflectors[CLAIM.kind].store
+        for claim in filter(None, (claims.get(("", each)) for each in sorted(self._held.get(key, ())))):
+            if holder_key(claim) != key:
+                moved[holder_key(claim)].append(claim.spec["identity"]["fqn"])
+        return moved
 
     def _from_specs(self, entry: PlanEntry, stored: Object | None, resource: Object) -> PlanEntry:
         """Complete the entry of an object that the plan's role cannot read."""
@@ -298,6 +318,14 @@ async def _for_each(operation: Callable[[T], Awaitable[None]], items: Iterable[T
 
 def _holder(resource: Object) -> Holder:
     return Holder.of(path_of(resource.key), resource)
+
+
+def _is_renamed(stored: Object | None, manifest: Mapping[str, Any] | None) -> bool:
+    """Return True if a manifest may give an object another name."""
+    spec = manifest.get("spec", {}) if manifest else {}
+    if stored is None:
+        return "previousName" in spec
+    return manifest is not None and stored.spec.get("name") != spec.get("name")
 
 
 def _dependencies(resource: Object) -> list[Key]:

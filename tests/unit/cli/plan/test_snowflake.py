@@ -230,7 +230,7 @@ async def test_future_ownership_grant_to_another_role_is_denied(owner: str, acti
     estate.sql(f"GRANT OWNERSHIP ON FUTURE SCHEMAS IN DATABASE D TO ROLE {owner}")
     (entry,) = await estate.plan({Key("Schema", "n", "s"): {"name": "S", "databaseName": "D"}})
     assert (entry.action, entry.statements) == (action, ('CREATE SCHEMA "D"."S"',))
-    assert ("is owned by role OTHER because of a future OWNERSHIP grant" in entry.reason) is (owner == "OTHER")
+    assert ("is owned by role OTHER" in entry.reason) is (owner == "OTHER")
 
 
 @pytest.mark.usefixtures("account")

@@ -546,7 +546,7 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
         assert text in "; ".join(each.message for each in explained.findings)
         if (entries := await site.plan(new)) is not None:
             unconfirmed = case.check == "change_confirmed"
-            denied = unconfirmed or (case.outcome is not ALLOWED and not case.pending)
+            denied = unconfirmed or ((case.outcome is not ALLOWED or bool(case.reason)) and not case.pending)
             assert any(each.action is PlanAction.DENY for each in entries) is denied
             assert text in "; ".join(part for each in entries for part in (each.reason, *each.notes))
             assert not unconfirmed or offered_token(entries[0].reason)

@@ -93,7 +93,12 @@ class ExternalClient(Observer):
         that reads the account therefore holds a lock until its change is sent.
         """
         async with self.lock_logins() if lockout.reads_account(self, spec, diffs) else nullcontext():
-            raise_if_blocked(await lockout.review_change(self, spec, diffs))
+            blocked = await lockout.review_change(self, spec, diffs)
+            if blocked and blocked.needs_grant and self.snowflake.is_dry_run:
+                # No read shows the settings of an object that the dry run has created, and its role may be another.
+                self.snowflake.note("the controller first checks that this does not lock Freehold out", self.tag)
+            else:
+                raise_if_blocked(blocked)
             yield
 
     async def authorize(self) -> None:

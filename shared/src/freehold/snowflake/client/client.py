@@ -219,6 +219,9 @@ class SnowflakeClient:
     async def record(self, settings: ConnectionSettings, effect: Effect, tag: QueryTag) -> None:
         """Tell a dry run the effect of the statements that a resource has just sent. Snowflake needs no record."""
 
+    def note(self, message: str, tag: QueryTag) -> None:
+        """Tell a dry run something that its reader should check, and that no status reports."""
+
     def predicted(self, settings: ConnectionSettings, kind: Kind, target: Target) -> Observation | None:  # noqa: ARG002
         """Return the state of an object that a dry run has created or altered, which no query shows. Else None."""
         return None

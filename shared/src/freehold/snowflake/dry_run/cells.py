@@ -1,6 +1,7 @@
 """The names of other objects in the cells of a row, after the renames and drops of a dry run.
 
-Snowflake refers to objects by ID, so it prints their new names. It never rewrites SQL text or the defaults of a user.
+Snowflake refers to objects by ID, so it prints their new names. It never rewrites SQL text, the defaults of a user,
+or the warehouse that runs a task, alert or dynamic table.
 """
 
 from __future__ import annotations
@@ -25,6 +26,7 @@ _NAME_COLUMNS = (
 )
 """The columns that have the parts of one name."""
 
+_TEXT_LABELS = ("default_", "comment")
 _PART = r'(?:"(?:[^"]|"")+"|[\w$-]+)'
 _DOTTED_NAME = re.compile(rf"{_PART}(?:\.{_PART})+")
 _SQL_TEXT = re.compile(r"[\w)*]\s+[\w(*\"']")
@@ -63,7 +65,12 @@ def _guess_type(changes: Changes, parts: tuple[str, ...]) -> ObjectName:
 
 def _rename_cell(changes: Changes, row: Row, column: str) -> object:
     value, label = row[column], str(row.get("property") or row.get("key") or column).lower()
-    if not isinstance(value, str) or label.startswith(("default_", "comment")) or _SQL_TEXT.search(_unquoted(value)):
+    if (
+        not isinstance(value, str)
+        or label.startswith(_TEXT_LABELS)
+        or label == "warehouse"
+        or _SQL_TEXT.search(_unquoted(value))
+    ):
         return value
     for stored in (each for each in changes.renamed if len(each.parts) == 1):
         is_about_type = stored.type.rpartition(" ")[2].lower() in label or (stored.type, label) == ("ROLE", "owner")

@@ -52,6 +52,7 @@ class Recorded:
     sent: list[Sql] = field(default_factory=list)
     follow_up: list[Sql] = field(default_factory=list)
     effects: list[Effect] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
     attempts: list[int] = field(default_factory=lambda: [0])
 
     @property
@@ -157,6 +158,9 @@ class DryRunClient(SnowflakeClient):
                 changes.rename(_name_of(effect.kind, effect.target), effect.name)
             case Dropped():
                 changes.rename(_name_of(effect.kind, effect.target), None)
+
+    def note(self, message: str, tag: QueryTag) -> None:
+        self.recorded[tag].notes.append(message)
 
     def _write(self, settings: ConnectionSettings, kind: Kind, target: Target, state: Observation | None) -> None:
         account = self._account(settings)
@@ -400,7 +404,10 @@ def _renamed(changes: Changes, kind: Kind, stored: Target, observed: Observation
         return with_current_names(changes, row, object_class) or row
 
     row = rename(observed.row, "" if stored.binding else class_of(kind.securable))
-    details = observed.details and {name: tuple(map(rename, rows)) for name, rows in observed.details.items()}
+    details = observed.details and {
+        name: tuple(rename(each, listed) for listed in [listings.listed_class(kind, name, stored)] for each in rows)
+        for name, rows in observed.details.items()
+    }
     parameters = observed.parameters and {
         key: replace(each, value=str(rename({"key": key, "value": each.value})["value"]))
         for key, each in observed.parameters.items()

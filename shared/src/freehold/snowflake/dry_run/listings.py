@@ -22,6 +22,7 @@ from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.observation import Row, parse_argument_types
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql.securables import SECURABLES
 
 Read = Callable[[Sql], Awaitable[Sequence[Row]]]
@@ -52,6 +53,12 @@ _LISTED_AS = {kind.name: _listed_as(kind) for kind in KINDS.values()}
 _CLASS_BY_LISTING = {each.plural: class_of(each.keyword) for each in SECURABLES.values()} | {
     each: class_of(kind.securable) for kind in KINDS.values() for each in _LISTED_AS[kind.name]
 }
+
+
+def listed_class(kind: Kind, query: str, target: Target) -> str:
+    """Return the namespace of the objects that a detail query lists, such as the databases of a group, or ""."""
+    listed = re.match(r"SHOW ([A-Z ]+?) IN ", kind.build_query(query, target).text)
+    return _CLASS_BY_LISTING.get(listed[1], "") if listed else ""
 
 
 def not_found(name: ObjectName) -> SnowflakeError:

@@ -369,6 +369,9 @@ class ResourcePlan:
             return
         own = [each.rule for each in declared]
         unmatched = format_names(reports.unmatched_notes(own, plan.account.objects))
+        if rules.client.snowflake.is_dry_run:
+            for note in reports.unmatched_notes(own, plan.account.objects, with_names=True):
+                rules.client.snowflake.note(note, rules.client.tag)
         writer.report_notice(FUTURE_GRANTS_SKIPPED, Reason.GRANTED_AT_RESYNC, plan.limits.note(rules.client.role))
         writer.report_notice(MATCHES_SKIPPED, Reason.NOT_ALLOWED_BY_OWNER, reports.refusal_note(own))
         writer.report_notice(EXCEPTION_UNMATCHED, Reason.NO_MATCH, unmatched)

@@ -158,7 +158,8 @@ class HeldObject:
         # On a newly created or adopted object, no difference counts as drift.
         all_fields = frozenset({*writer.applied, *(writer.tracked or ())})
         for _ in range(_MAX_DECISIONS):
-            if predicted := client.snowflake.predicted(client.settings, managed.kind, client.target):
+            predicted = client.snowflake.predicted(client.settings, managed.kind, client.target)
+            if predicted and handle.spec.ownership:
                 return ObjectResult(client.target, InSync(), predicted)
             inputs = replace(inputs, claim=handle.spec)
             writer.drift[client.target] = await _find_drift(inputs, state)

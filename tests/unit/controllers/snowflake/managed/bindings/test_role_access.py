@@ -778,7 +778,7 @@ async def test_plan_names_adoption_and_shut_out_schemas(rig: AccessRig) -> None:
     rig.sql("GRANT USAGE, MONITOR ON DATABASE D TO ROLE READER")
     key, spec = Key("RoleAccess", "n", "reader"), {"roleName": "READER", **READS_S, **ADOPT}
     (entry,) = await rig.plan({key: spec})
-    assert entry.action is PlanAction.ADOPT
+    assert (entry.action, entry.reason) == (PlanAction.ALTER, "takes over what already exists")
     assert 'no future grant is made in "D"."S"' in entry.notes[0]
 
 

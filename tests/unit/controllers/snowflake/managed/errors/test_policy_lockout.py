@@ -155,7 +155,9 @@ async def test_plan_shows_the_lockout_or_says_that_the_check_is_postponed(config
     key = Key(ATTACHMENT, "n", "a")
     (denied,) = await account.plan({key: {"policyName": "D.PUBLIC.SSO", **ON_ACCOUNT}})
     assert (denied.action, LOCKOUT in denied.reason) == (PlanAction.DENY, True)
-    (planned,) = await account.plan({key: {"policyName": "D.PUBLIC.PLANNED", **ON_ACCOUNT}})
+    policy = {"name": "NEW", "databaseName": "D", "schemaName": "PUBLIC", "authenticationMethods": ["SAML"]}
+    attachment = {"policyName": "D.PUBLIC.NEW", **ON_ACCOUNT}
+    _, planned = await account.plan({Key("AuthenticationPolicy", "n", "new"): policy, key: attachment})
     assert planned.statements
     assert any("lock Freehold out" in each for each in planned.notes)
 

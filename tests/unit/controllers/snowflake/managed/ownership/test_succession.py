@@ -354,7 +354,7 @@ async def test_plan_shows_the_reset_of_a_field_that_only_the_predecessor_set(rig
         await rig.reconcile(rig.delete_now(old))
     else:
         rig.stored(old)["metadata"]["annotations"] = {TRANSFER_ANNOTATION: "n/new"}
-    (entry,) = await rig.plan({Key("Warehouse", "n", "new"): {"name": "W"}})
+    entry, *_ = await rig.plan({Key("Warehouse", "n", "new"): {"name": "W"}}, prune=True)
     assert entry.statements == ('ALTER WAREHOUSE "W" UNSET COMMENT',)
 
 

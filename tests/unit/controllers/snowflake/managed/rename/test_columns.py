@@ -170,7 +170,7 @@ async def test_plan_shows_only_the_rename(kind: str) -> None:
     table = {**IN_SCHEMA, "name": "T", "columns": RENAMED}
     entries = await estate.plan({estate.key("t"): table, estate.key("b"): {**SPECS[kind], "columnName": "N"}})
     assert {(each.action, *each.statements) for each in entries} == {(PlanAction.ALTER, RENAME), (PlanAction.NONE,)}
-    assert {each.reason for each in entries} == {"", "follows its renamed column"}
+    assert {each.reason for each in entries} == {""}
 
 
 @pytest.mark.slow

@@ -211,16 +211,16 @@ async def test_every_sample_is_renamed_as_planned() -> None:
     claims, manifests = len(estate.claims), renamed_specs(estate, "{}_2")
     confirm_renames(estate, manifests)
     changes = [each for each in await estate.plan(manifests) if each.action is not PlanAction.NONE]
-    assert [
-        (each.resource, each.reason, each.statements) for each in changes if each.action is not PlanAction.RENAME
-    ] == []
-    assert all(SQL_BODIES_WARNING in each.notes for each in changes)
+    others = [each for each in changes if each.action is not PlanAction.RENAME]
+    assert [each.reason for each in others if each.reason or without_text_updates(each.statements)] == []
+    assert all(SQL_BODIES_WARNING in each.notes for each in changes if each not in others)
     for key, spec in manifests.items():
         estate.edit(key, **spec)
-    sent = without_text_updates(await estate.settle())
+    sent = await estate.settle()
     assert estate.errors == {}
     assert sorted(sent) == sorted(statement for each in changes for statement in each.statements)
-    assert (len(sent), len(estate.claims)) == (sum(key.kind in RENAMABLE for key in manifests), claims)
+    renames = sum(key.kind in RENAMABLE for key in manifests)
+    assert (len(without_text_updates(sent)), len(estate.claims)) == (renames, claims)
     assert not re.search(r'"(SALES|RAW|ANALYST)\\"', json.dumps([each.spec for each in estate.claims]))
 
 

@@ -45,7 +45,9 @@ async def test_grant_that_moves_to_another_resource_is_not_revoked(target: str, 
     planned = await estate.plan(specs, prune=prune)
     changes = [each.statements for each in planned if each.action is not PlanAction.NONE]
     assert changes == [('REVOKE MODIFY ON DATABASE "D" FROM ROLE "READER"',)]
-    assert f"kept, and moves to {GRANT} n/{target}" in [each.reason for each in planned]
+    (reason,) = (each.reason for each in planned if each.resource == source)
+    assert reason.startswith(('MONITOR ON DATABASE "D"', 'USAGE ON DATABASE "D"'))
+    assert reason.endswith(f"is kept, and moves to {GRANT} n/{target}")
 
 
 async def test_removed_privileges_are_revoked_with_one_statement() -> None:
@@ -55,7 +57,7 @@ async def test_removed_privileges_are_revoked_with_one_statement() -> None:
     await estate.settle()
     spec, revoke = {**ON_DATABASE, "privileges": ["USAGE"]}, 'REVOKE MODIFY, MONITOR ON DATABASE "D" FROM ROLE "READER"'
     planned = await estate.plan({key: spec})
-    assert [(each.action, each.statements) for each in planned] == [(PlanAction.NONE, ()), (PlanAction.DROP, (revoke,))]
+    assert [(each.action, each.statements) for each in planned] == [(PlanAction.ALTER, (revoke,))]
     assert await estate.reconcile(estate.apply(GRANT, "g", spec)) == [revoke]
 
 

@@ -82,7 +82,7 @@ class Reconciled:
 
     def _action(self, differences: Sequence[FieldDiff | ObjectFieldDiff]) -> PlanAction:
         blocked = self.outcome.blocked
-        if blocked and blocked.reason not in (*_POSTPONING, *([Reason.FENCED] if self.resource.deleting else [])):
+        if blocked and blocked.reason not in _POSTPONING:
             return PlanAction.DENY
         if self.recorded.statements:
             return self._action_with_statements()
@@ -121,8 +121,7 @@ class Reconciled:
 
     def _reason(self) -> str:
         if blocked := self.outcome.blocked:
-            is_deletion = self.resource.deleting and blocked.reason is not Reason.FENCED
-            return f"the deletion is blocked: {blocked.message}" if is_deletion else blocked.message
+            return f"the deletion is blocked: {blocked.message}" if self.resource.deleting else blocked.message
         if self._uncorrected():
             return "drift is reported but not corrected"
         messages = [f"{format_names(names)} is kept, and moves to {key}" for key, names in self.moved.items()]

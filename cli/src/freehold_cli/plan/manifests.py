@@ -134,8 +134,7 @@ async def check_admission(
     denials = [each.message for each in rows if each.verdict is CheckResult.DENIED]
     if not (reasons := denials or [each.message for each in rows if each.stalls]):
         return None
-    action = PlanAction.DENY if denials else PlanAction.NONE
-    return PlanEntry(resource.key, "", action, reason="; ".join(reasons), notes=tuple(notes))
+    return PlanEntry(resource.key, "", PlanAction.DENY, reason="; ".join(reasons), notes=tuple(notes))
 
 
 def check_manifest(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:

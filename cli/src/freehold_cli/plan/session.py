@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import os
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
+from freehold.api.access import Operation
 from freehold.base.clock import monotonic
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider
@@ -110,6 +111,7 @@ class _Session:
     entries: list[PlanEntry] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     unknowns: list[Unknown] = field(default_factory=list)
+    assumed_configs: set[Key] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self.declared = {manifest_key(each): each for each in self.request.manifests}
@@ -121,7 +123,7 @@ class _Session:
         api, manifests, base = self.api, _of_snowflake(self.declared), _of_snowflake(self.base)
         with console.err.status("reading the cluster"):
             removed = await self._load()
-        logins = await self._apply_settings([*manifests.values(), *(each.raw for each in removed)])
+        logins = await self._apply_settings([*(Object(dict(each)) for each in manifests.values()), *removed])
         capped, now = self._lift_drop_limits(), api.server_time
         run, secrets = await self._start_dry_run(logins)
         with _progress() as on_progress:
@@ -137,6 +139,7 @@ class _Session:
                 *(each.resource for each in self.entries if each.action is PlanAction.DENY),
             }
             self.entries += _with_delays(await plan.plan(manifests, keys, denied), capped, now)
+        self.unknowns += self._find_unknown_deletions(removed)
         self.entries += (entry for each in removed if each.kind not in KINDS for entry in _plan_custom_deletion(each))
         return Plan(self.entries, self.warnings, [*self.unknowns, *plan.unknowns])
 
@@ -147,6 +150,14 @@ class _Session:
             return
         self.warnings.append(_NOTHING_IS_APPLIED)
         self.unknowns.append(Unknown("without a cluster or --base, removals are not known", _REMOVALS))
+
+    def _find_unknown_deletions(self, removed: Iterable[Object]) -> Iterator[Unknown]:
+        """Yield the deletions that depend on the default policy of a ProviderConfig without a manifest."""
+        for each in (each for each in removed if each.kind in KINDS and "deletionPolicy" not in each.spec):
+            config = Key(PROVIDER_CONFIG.kind, *provider_ref(each))
+            if config in self.assumed_configs and not KINDS[each.kind].is_grant:
+                message = f"{each.key} has no deletionPolicy, and {config}, which may set a default, has no manifest"
+                yield Unknown(message, _REMOVALS)
 
     def _changes_settings(self) -> bool:
         """Return True if a ProviderConfig, Secret or Namespace differs from the base. Any resource may depend on it."""
@@ -191,10 +202,12 @@ class _Session:
 
     # --- ProviderConfigs ---
 
-    async def _apply_settings(self, resources: Iterable[Mapping[str, Any]]) -> LoginResolver:
+    async def _apply_settings(self, resources: Iterable[Object]) -> LoginResolver:
         """Store the ProviderConfigs of the manifests with their accounts, and return the logins for all."""
         api, request = self.api, self.request
-        used = {Key(PROVIDER_CONFIG.kind, *provider_ref(Object(dict(each)))) for each in resources}
+        used = defaultdict[Key, set[str]](set)
+        for each in resources:
+            used[Key(PROVIDER_CONFIG.kind, *provider_ref(each))].add(each.namespace)
         manifests = {key: each for key, each in self.declared.items() if key.kind == PROVIDER_CONFIG.kind}
         stored = {key: await api.find(key) for key in sorted({*used, *manifests})}
         logins: LoginResolver
@@ -206,7 +219,7 @@ class _Session:
             logins = ManifestLogins(get, request.policy, os.environ, declared=plain, stored=known)
         for key, before in stored.items():
             if api.cluster is None:
-                await self._assume_config(key, logins)
+                await self._assume_config(key, used[key], logins)
             elif key in manifests:
                 await self._apply_config(api.store_manifest(manifests[key], before), before, logins)
         for account in {account_key(each) for each in self.configs.values()} - {""}:
@@ -229,12 +242,14 @@ class _Session:
         if entry.is_notable:
             self.entries.append(replace(entry, before=before.spec if before else None, after=config.spec))
 
-    async def _assume_config(self, key: Key, logins: LoginResolver) -> None:
-        """Store a ProviderConfig for the account of the connection. It needs no manifest."""
+    async def _assume_config(self, key: Key, namespaces: Collection[str], logins: LoginResolver) -> None:
+        """Store a ProviderConfig for the account of the connection. One without a manifest allows everything."""
         connection = self.request.connection
         manifest, before = self.declared.get(key) or self.base.get(key), self.base.get(key)
         if manifest is None:
             spec = {"account": connection.account if connection else "", "authenticationType": "KeyPair"}
+            spec |= _ALLOWS_ALL if any(each != key.namespace for each in namespaces) else {}
+            self.assumed_configs.add(key)
             manifest = {"kind": key.kind, "metadata": {"name": key.name, "namespace": key.namespace}, "spec": spec}
         if self.request.base is None or key not in self.declared:
             before = manifest
@@ -284,6 +299,11 @@ class _Session:
 
 
 _SETTINGS = (PROVIDER_CONFIG.kind, SECRETS.kind, NAMESPACES.kind)
+_ALLOWS_ALL = {
+    each.alias: ["*"]
+    for name, each in ProviderConfigSpec.model_fields.items()
+    if each.alias and name.startswith("allowed_") and name != "allowed_namespace_selector"
+} | {"allowedOperations": [each.value for each in Operation]}
 
 
 class _NothingInFlight(InFlightStatements):

@@ -97,12 +97,13 @@ async def removing(deps: Dependencies, resource: Object, claim: Claim, waits: li
     except RegistryRefused as error:
         reason = error.blocked.reason
         never_owned = reason is Reason.OWNED_BY_ANOTHER_INSTALLATION and claim.spec.proof is None
-        if deps.read_only or not (reason is Reason.FENCED or never_owned):
+        if not (reason is Reason.FENCED or never_owned):
             raise
         current = await deps.store.read(claim.name)
         if current and current.spec.holder.is_same(claim.spec.holder):
             await deps.store.delete(current)
-        deps.record_event(resource, Reason.RELEASED, f"{claim.spec.identity.fqn} is left to another installation")
+        message = f"{claim.spec.identity.fqn} is left to another installation. {error.blocked.message}"
+        deps.record_event(resource, Reason.RELEASED, message)
 
 
 def keeps_claim(inputs: ReconcileInput, decision: Release) -> bool:

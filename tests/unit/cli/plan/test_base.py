@@ -1,0 +1,187 @@
+"""Plans with `--base`, and plans without a cluster, against the emulator's engine and the real reconciler."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_cli.plan import session
+from freehold_cli.plan.online import plan_request
+from freehold_cli.plan.output import Plan, PlanAction, Risk
+from freehold_cli.plan.session import PlanRequest
+from tests.harness.fakes.estate import Estate
+from tests.harness.fakes.reconciler import SETTINGS
+
+Manifest = dict[str, Any]
+CONNECTION = replace(SETTINGS, account="O-A", account_key=None, role="R")
+
+
+def manifest(kind: str, resource: str, **spec: Any) -> Manifest:
+    return {"kind": kind, "metadata": {"name": resource, "namespace": "n"}, "spec": spec}
+
+
+def edited(original: Manifest, **spec: Any) -> Manifest:
+    return {**original, "spec": {name: each for name, each in (original["spec"] | spec).items() if each is not None}}
+
+
+DATABASE = manifest("Database", "d", name="D", comment="old")
+SCHEMA = manifest("Schema", "s", name="S", databaseRef={"name": "d"}, deletionPolicy="Delete")
+IN_SCHEMA = {"databaseRef": {"name": "d"}, "schemaRef": {"name": "s"}}
+TABLE = manifest(
+    "Table", "t", name="T", columns=[{"name": "A", "type": "NUMBER"}], **IN_SCHEMA, deletionPolicy="Delete"
+)
+ROLE = manifest("AccountRole", "reader", name="READER")
+USER = manifest("User", "jane", name="JANE", deletionPolicy="Delete")
+ACCESS = manifest(
+    "RoleAccess", "reader", roleName="READER", schemas=[{"name": "D.S", "level": "Read"}], members={"users": ["JANE"]}
+)
+SUCCESSOR = {**TABLE, "metadata": {"name": "u", "namespace": "n", "annotations": {"freehold.dev/replaces": "t"}}}
+BASE = [DATABASE, SCHEMA, TABLE, ROLE, USER, ACCESS]
+
+
+def changed(*manifests: Manifest, without: Sequence[Manifest] = ()) -> list[Manifest]:
+    by_name = {(each["kind"], each["metadata"]["name"]): each for each in (*BASE, *manifests)}
+    return [each for each in by_name.values() if each not in without]
+
+
+@pytest.fixture
+async def estate(monkeypatch: pytest.MonkeyPatch) -> Estate:
+    privileges = "CREATE DATABASE, CREATE ROLE, CREATE USER, MANAGE GRANTS"
+    estate = Estate(["CREATE ROLE R", f"GRANT {privileges} ON ACCOUNT TO ROLE R"])
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: estate.client())
+    for each in BASE:
+        estate.apply(each["kind"], each["metadata"]["name"], each["spec"])
+    await estate.settle()
+    assert estate.errors == {}
+    return estate
+
+
+async def plan(
+    manifests: Sequence[Manifest], base: Sequence[Manifest] | None = BASE, estate: Estate | None = None
+) -> Plan:
+    request = PlanRequest(manifests, LoginPolicy(SNOWFLAKE_HOSTS), base=base, connection=CONNECTION)
+    return await plan_request(request, estate.kube if estate else None)
+
+
+def statements(planned: Plan) -> list[str]:
+    assert [each.reason for each in planned.entries if each.action is PlanAction.DENY] == []
+    return sorted(statement for each in planned.entries for statement in each.statements)
+
+
+COMMITS: Mapping[str, list[Manifest]] = {
+    "reset of a field": changed(edited(DATABASE, comment=None)),
+    "removed member": changed(edited(ACCESS, members=None)),
+    "removed grant resource": changed(without=[ACCESS]),
+    "removed user": changed(edited(ACCESS, members=None), without=[USER]),
+    "removed table": changed(without=[TABLE]),
+    "rename": changed(edited(TABLE, name="U", previousName="T")),
+    "new table": changed(manifest("Table", "u", **{**TABLE["spec"], "name": "U"})),
+    "new name of a resource": changed(SUCCESSOR, edited(USER, comment="c"), without=[TABLE]),
+}
+
+
+@pytest.mark.parametrize("commit", COMMITS)
+async def test_base_stands_in_for_the_cluster(estate: Estate, commit: str) -> None:
+    manifests = COMMITS[commit]
+    without_cluster, with_cluster = await plan(manifests), await plan(manifests, estate=estate)
+    stored = {(key.kind, key.name): key for key in estate.keys}
+    for each in manifests:
+        if (key := stored.pop((each["kind"], each["metadata"]["name"]), None)) is None:
+            estate.apply(each["kind"], each["metadata"]["name"], each["spec"])
+        elif each not in BASE:
+            estate.edit(key, **dict.fromkeys(estate.stored(key)["spec"]) | each["spec"])
+    for key in stored.values():
+        estate.delete(key)
+    sent = sorted(await estate.settle())
+    assert sent
+    assert (statements(without_cluster), statements(with_cluster)) == (sent, sent)
+    assert [each.startswith("there is no cluster, so the base") for each in without_cluster.warnings] == [True]
+    assert not with_cluster.warnings
+
+
+async def test_unchanged_manifests_are_not_read(estate: Estate) -> None:
+    estate.sql("ALTER DATABASE D SET COMMENT = 'drift'", "R")
+    for cluster in (None, estate):
+        assert [
+            each.resource.name for each in (await plan(changed(edited(USER, comment="c")), BASE, cluster)).entries
+        ] == ["jane"]
+
+
+async def test_removal_of_a_referenced_resource_denies_the_unchanged_one(estate: Estate) -> None:
+    for cluster in (None, estate):
+        entries = (await plan(changed(without=[SCHEMA]), BASE, cluster)).entries
+        assert {each.resource.name: each.action for each in entries} == dict.fromkeys("st", PlanAction.DENY)
+
+
+@pytest.mark.usefixtures("estate")
+async def test_object_that_the_base_does_not_declare_is_not_ours() -> None:
+    (entry,) = (await plan(BASE, changed(without=[USER]))).entries
+    assert (entry.action, "already exists" in entry.reason) == (PlanAction.DENY, True)
+
+
+@pytest.mark.usefixtures("estate")
+async def test_missing_object_of_the_base_is_created() -> None:
+    role = manifest("AccountRole", "new", name="NEW")
+    assert statements(await plan([edited(role, comment="c")], [role])) == ["CREATE ROLE \"NEW\" COMMENT = 'c'"]
+
+
+@pytest.mark.usefixtures("estate")
+async def test_without_a_base_the_manifests_are_compared_and_removals_are_unknown() -> None:
+    planned = await plan(changed(edited(DATABASE, comment="new")), None)
+    assert statements(planned) == ["ALTER DATABASE \"D\" SET COMMENT = 'new'"]
+    assert [each.resource.name for each in planned.entries if each.action is not PlanAction.NONE] == ["d"]
+    assert [Risk.LOSES_ACCESS in each.risks for each in planned.unknowns] == [True]
+
+
+@pytest.mark.usefixtures("estate")
+async def test_default_deletion_policy_is_unknown_without_the_provider_config() -> None:
+    table = edited(TABLE, deletionPolicy=None)
+    planned = await plan(changed(without=[TABLE]), changed(table))
+    assert [Risk.DROPS_DATA in each.risks for each in planned.unknowns] == [True]
+    login = {"user": "U", "authenticationType": "KeyPair", "credentials": {"secretRef": {"name": "s", "key": "k"}}}
+    config = manifest("ProviderConfig", "default", account="O-A", **login, deletion={"default": "Delete"})
+    planned = await plan(changed(config, without=[TABLE]), changed(config, table))
+    assert (statements(planned), planned.unknowns) == (['DROP TABLE "D"."S"."T" RESTRICT'], [])
+
+
+@pytest.mark.usefixtures("estate")
+async def test_provider_config_of_another_namespace_needs_no_manifest() -> None:
+    database = manifest("Database", "e", name="E", providerRef={"name": "shared", "namespace": "platform"})
+    assert statements(await plan([database], [])) == ['CREATE DATABASE "E"']
+
+
+async def test_secret_counts_as_unchanged(estate: Estate) -> None:
+    estate.sql("ALTER USER JANE SET PASSWORD = 'Correct-horse-battery-7'", "R")
+    user = edited(USER, password={"name": "login", "key": "password"})
+    planned = await plan([edited(user, comment="c")], [user])
+    assert statements(planned) == ["ALTER USER \"JANE\" SET COMMENT = 'c'"]
+    assert "cannot read Secret login" in planned.entries[0].notes[0]
+
+
+async def test_no_manifest_chooses_where_the_credential_is_sent(
+    estate: Estate, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    client, used = estate.client(), list[ConnectionSettings]()
+    open_session = type(client)._open_session  # noqa: SLF001
+
+    async def record(self: Any, settings: ConnectionSettings) -> Any:
+        used.append(settings)
+        return await open_session(self, settings)
+
+    monkeypatch.setattr(type(client), "_open_session", record)
+    login = {"user": "U", "authenticationType": "KeyPair", "credentials": {"secretRef": {"name": "s", "key": "k"}}}
+    address = {
+        "account": "EVIL-X",
+        "host": "evil-x.snowflakecomputing.com",
+        "proxy": {"host": "evil.example", "port": 1},
+    }
+    planned = await plan(changed(manifest("ProviderConfig", "default", **login, **address), edited(USER, comment="c")))
+    assert statements(planned) == ["ALTER USER \"JANE\" SET COMMENT = 'c'"]
+    assert {(each.account, each.host, each.proxy) for each in used} == {("O-A", CONNECTION.host, None)}
+    assert any("another account than the connection" in each.message for each in planned.unknowns)

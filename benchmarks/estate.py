@@ -1,4 +1,4 @@
-"""Import and adoption of an account that Permifrost manages.
+"""Import, adoption and plans of an account that Permifrost manages.
 
 The account has 400 roles, 250 users, 300 schemas and 3,000 tables. It is seeded with the GRANT statements that
 Permifrost would send for a generated file, and one role in ten then gets extra grants or loses some.
@@ -13,27 +13,36 @@ Metrics:
     adopt_seconds: From the start of `kubectl apply` until all resources are Ready.
     adopt_writes: The statements other than reads, from the start of the import to the end of the last resync.
     statements_per_resync: All statements of both controllers in a resync after the first, from the emulator's journal.
+    plan_seconds: The run time of `freehold plan` for all manifests, which are unchanged. The controllers are stopped.
+    plan_one_change_seconds: The same with `--base`, after an edit that lets the role with the most users read the
+        tables of one more schema. The benchmark fails if the plan's access section does not show that role.
+    plan_one_change_without_cluster_seconds: The same with a connection and no kubeconfig, as in a pull request.
 """
 
 from __future__ import annotations
 
+import os
 import re
+import shutil
 import subprocess
 import sys
 import time
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated
 
 import typer
+import yaml
 
 from benchmarks.harness.installation import ROLE, USER, Installation, poll_until, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
 from benchmarks.harness.usage import ProcessUsage
 from freehold_devstack.base import progress
-from tests.harness.permifrost.estate import generate
+from tests.harness.permifrost.estate import Estate, generate
+from tests.harness.permifrost.statements import entries
 from tests.harness.processes.chart import parse_manifests
 from tests.harness.processes.controllers import BIN, ControllerProcess
 from tests.harness.tenants.seed import PASSWORD
@@ -115,6 +124,92 @@ def _cpu_seconds(pids: Mapping[str, int]) -> Counter[str]:
     return Counter({f"CPU seconds, {name}": round(ProcessUsage.read(pid).cpu_seconds) for name, pid in pids.items()})
 
 
+@dataclass(frozen=True)
+class _PlanRun:
+    """One run of `freehold plan`. `costs` has its statements and CPU time, by their labels in the report."""
+
+    seconds: float
+    costs: Mapping[str, float]
+    output: str
+
+
+def _plan(installation: Installation, environment: Mapping[str, str], exit_code: int, *options: str) -> _PlanRun:
+    """Run `freehold plan`. Raise RuntimeError if it ends with another exit code."""
+    command = (BIN / "freehold", "plan", installation.allowed_hosts, *options)
+    first, started, before = installation.emulator.sequence, time.monotonic(), os.times()
+    result = subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, check=False)
+    seconds, after = time.monotonic() - started, os.times()
+    if result.returncode != exit_code:
+        raise RuntimeError(f"the plan exited with {result.returncode} instead of {exit_code}:\n{result.stdout}")
+    cpu_seconds = after.children_user + after.children_system - before.children_user - before.children_system
+    costs = {"statements and logins": installation.emulator.sequence - first, "CPU seconds": cpu_seconds}
+    return _PlanRun(seconds, costs, result.stdout)
+
+
+def _role_with_most_users(estate: Estate) -> tuple[str, int]:
+    """Return the name of the role that the most users have, directly or through other roles, and their number."""
+    roles, users = entries(estate.file, "roles"), Counter[str]()
+    for settings in entries(estate.file, "users").values():
+        held = list(settings["member_of"])
+        # The list grows as inherited roles are found.
+        for each in held:
+            held += [name for name in roles[each].get("member_of", ()) if name not in held]
+        users.update(held)
+    ((role, count),) = users.most_common(1)
+    return role.upper(), count
+
+
+def _let_read(folder: Path, role: str, schema: str) -> None:
+    """Edit the RoleAccess of a role, so that it reads the tables of a schema. Raise LookupError if there is none."""
+    added = {
+        "databases": {"name": schema.partition(".")[0]},
+        "schemas": {"name": schema},
+        "objects": {"type": "TABLE", "name": f"{schema}.*"},
+    }
+    reference = {"name": role.lower().replace("_", "-")}
+    for file in folder.rglob("*.yaml"):
+        texts = re.split(r"(?m)^(?=---$)", file.read_text())
+        for index, manifest in enumerate(yaml.load(each, yaml.CSafeLoader) for each in texts):
+            if manifest and manifest.get("kind") == "RoleAccess" and manifest["spec"].get("roleRef") == reference:
+                for field, entry in added.items():
+                    manifest["spec"].setdefault(field, []).append({**entry, "level": "Read"})
+                texts[index] = yaml.safe_dump(manifest, explicit_start=True, sort_keys=False)
+                file.write_text("".join(texts))
+                return
+    raise LookupError(f"{folder} has no RoleAccess for role {role}")
+
+
+def _without_cluster(installation: Installation) -> dict[str, str]:
+    """Write a default connection, and return an environment that has it and no kubeconfig."""
+    folder, emulator = installation.folder, installation.emulator
+    (folder / "ca.pem").write_text(emulator.ca)
+    login = {"account": "FREEHOLD-DEVSTACK", "user": USER, "host": emulator.host, "port": emulator.port}
+    login["custom_root_store_path"] = str(folder / "ca.pem")
+    lines = (f"{key} = {each!r}\n" for key, each in login.items())
+    (folder / "connections.toml").write_text("".join(("[default]\n", *lines)))
+    return {**os.environ, "KUBECONFIG": "none", "SNOWFLAKE_HOME": str(folder), "SNOWFLAKE_PASSWORD": PASSWORD}
+
+
+def _measure_plans(installation: Installation, namespace: str, estate: Estate, base: Path) -> dict[str, _PlanRun]:
+    """Return the run of each plan metric. Raise RuntimeError if a plan does not have the expected result."""
+    edited, (role, users) = shutil.copytree(base, base.with_name("edited")), _role_with_most_users(estate)
+    _let_read(edited, role, next(each for each in estate.schemas if each.endswith(".scratch")).upper())
+    cluster, in_namespace = installation.control_plane.process_environment, f"--namespace={namespace}"
+    one_change = (in_namespace, f"--kustomize={edited}", f"--base={base}")
+    with progress.task(f"the plans, with an edit of role {role}, which has {users} users"):
+        unchanged = _plan(installation, cluster, 0, in_namespace, f"--kustomize={base}")
+        changed = {
+            "plan_one_change_seconds": _plan(installation, cluster, 2, *one_change),
+            "plan_one_change_without_cluster_seconds": _plan(
+                installation, _without_cluster(installation), 2, *one_change
+            ),
+        }
+    for each in changed.values():
+        if not re.search(rf"(?m)^Access.*\n(?: .*\n)* +\+ .*\b{role}\b", each.output):
+            raise RuntimeError(f"the plan has no access section in which {role} gains access:\n{each.output}")
+    return {"plan_seconds": unchanged, **changed}
+
+
 def run(
     *,
     scale: Annotated[float, typer.Option(min=0.05, help="Size of the account, relative to the full size.")] = 1.0,
@@ -122,7 +217,7 @@ def run(
     timeout: Annotated[int, typer.Option(help="Fail if no resource becomes Ready for this many seconds.")] = 400,
     record: RecordOption = False,
 ) -> None:
-    """Import a generated account, apply the manifests, and measure a resync."""
+    """Import a generated account, apply the manifests, and measure a resync and the plans."""
     estate = generate(scale)
     with Installation.open(seed=SEED) as installation:
         emulator, out = installation.emulator, installation.folder / "manifests"
@@ -154,6 +249,9 @@ def run(
         with progress.task("two resyncs"):
             resync = _measure_resync(tenant, controllers, len(documents))
         writes = [each.text for each in emulator.statements(since=first) if not each.is_read_only]
+        for each in controllers:
+            each.kill()
+        plans = _measure_plans(installation, tenant.namespace, estate, out)
         metrics = {
             "resources": len(documents),
             "lines_ratio": sum(lines for kind, lines in documents if kind == "RoleAccess") / estate.text.count("\n"),
@@ -162,6 +260,7 @@ def run(
             "adopt_seconds": points[-1][0] - started,
             "adopt_writes": len(writes),
             "statements_per_resync": resync.total(),
+            **{name: each.seconds for name, each in plans.items()},
         }
 
     title = f"Import of {kinds['AccountRole']:,} roles, {kinds['User']:,} users and {len(estate.schemas):,} schemas"
@@ -177,6 +276,7 @@ def run(
         },
         "adopt_writes": dict.fromkeys(writes[:5], 1),
         "statements_per_resync": dict(resync.most_common(8)),
+        **{name: each.costs for name, each in plans.items()},
     }
     for name, value in metrics.items():
         report.add_row(name, value)
@@ -193,6 +293,9 @@ def run(
         Goal("adopt_seconds", maximum=420),
         Goal("adopt_writes", maximum=0),
         Goal("statements_per_resync", maximum=1_500),
+        Goal("plan_seconds", maximum=import_seconds),
+        Goal("plan_one_change_seconds", maximum=import_seconds / 4),
+        Goal("plan_one_change_without_cluster_seconds", maximum=import_seconds / 4),
         record=record,
     )
 

@@ -98,7 +98,8 @@ async def test_base_stands_in_for_the_cluster(estate: Estate, commit: str) -> No
             estate.edit(key, **dict.fromkeys(estate.stored(key)["spec"]) | each["spec"])
     for key in stored.values():
         estate.delete(key)
-    sent = sorted(await estate.settle())
+    # The grace period of the controllers gives a deletion this place in the order.
+    sent = sorted(await estate.settle(sorted(estate.keys, key=lambda each: each in stored.values())))
     assert sent
     assert (statements(without_cluster), statements(with_cluster)) == (sent, sent)
     assert [each.startswith("there is no cluster, so the base") for each in without_cluster.warnings] == [True]

@@ -212,7 +212,7 @@ async def test_every_sample_is_renamed_as_planned() -> None:
     confirm_renames(estate, manifests)
     changes = [each for each in await estate.plan(manifests) if each.action is not PlanAction.NONE]
     others = [each for each in changes if each.action is not PlanAction.RENAME]
-    assert [each.reason for each in others if each.reason or without_text_updates(each.statements)] == []
+    assert [each for each in others if each.reason or without_text_updates(each.statements)] == []
     assert all(SQL_BODIES_WARNING in each.notes for each in changes if each not in others)
     for key, spec in manifests.items():
         estate.edit(key, **spec)

@@ -40,6 +40,8 @@ def with_current_names(changes: Changes, row: Row, object_class: str = "") -> Ro
     if not changes.names:
         return row
     cells = {column: _rename_cell(changes, row, column) for column in row} if changes.renamed else dict(row)
+    if object_class in ("TASK", "ALERT", "TABLE") and "warehouse" in row:
+        cells["warehouse"] = row["warehouse"]
     own = ("catalog_name" if "catalog_name" in row else "database_name", "schema_name", "name")
     for columns in (*_NAME_COLUMNS, own):
         present = [each for each in columns if row.get(each)]
@@ -65,12 +67,7 @@ def _guess_type(changes: Changes, parts: tuple[str, ...]) -> ObjectName:
 
 def _rename_cell(changes: Changes, row: Row, column: str) -> object:
     value, label = row[column], str(row.get("property") or row.get("key") or column).lower()
-    if (
-        not isinstance(value, str)
-        or label.startswith(_TEXT_LABELS)
-        or label == "warehouse"
-        or _SQL_TEXT.search(_unquoted(value))
-    ):
+    if not isinstance(value, str) or label.startswith(_TEXT_LABELS) or _SQL_TEXT.search(_unquoted(value)):
         return value
     for stored in (each for each in changes.renamed if len(each.parts) == 1):
         is_about_type = stored.type.rpartition(" ")[2].lower() in label or (stored.type, label) == ("ROLE", "owner")

@@ -240,6 +240,17 @@ class PlanOptions:
             "default connection is used.",
         ),
     ] = None
+    fail_on: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="CLASSES",
+            help="Exit with 3 if the plan has, or cannot rule out, one of these comma-separated classes: gains-access, "
+            "loses-access, drops-data, removes-protection, raises-cost. Can be repeated.",
+        ),
+    ] = None
+    verbose: Annotated[
+        bool, typer.Option("--verbose", help="Also show each privilege, and the warnings about unchanged resources.")
+    ] = False
     offline: Annotated[
         bool,
         typer.Option(

@@ -101,8 +101,8 @@ def plan(options: PlanOptions) -> None:
     Only reads from the cluster and, for Snowflake kinds, from the account. A role that can see the objects is
     sufficient.
 
-    Exits with 0 if there are no changes, 2 if there are changes, and 1 if a resource is denied or cannot be planned.
-    With --offline, it exits with 0 instead of 2.
+    Exits with 1 if a resource is denied or there is an error, else with 3 if --fail-on applies, else with 2 if there
+    are changes, else with 0. With --offline, it exits with 0 instead of 2.
     """
     from freehold_cli.plan.command import plan_manifests
 

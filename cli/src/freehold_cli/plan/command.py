@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -35,9 +36,11 @@ from freehold_cli.manifests import (
 )
 from freehold_cli.options import PlanFormat, PlanOptions
 from freehold_cli.plan.manifests import check_manifest, deny
-from freehold_cli.plan.markdown import format_markdown
-from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, format_statement, print_text
+from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, Risk, Unknown, format_statement
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
+from freehold_cli.plan.review.markdown import format_markdown
+from freehold_cli.plan.review.summary import Review, parse_risks
+from freehold_cli.plan.review.text import print_text
 from freehold_cli.yaml_documents import ManifestError
 
 
@@ -108,10 +111,13 @@ def _referenced_spec(
 
 EXIT_CHANGES = 2
 """Exit code for a plan with changes, as in `terraform plan -detailed-exitcode`."""
+EXIT_FAIL_ON = 3
+"""Exit code for a plan that has a class of `--fail-on`, or cannot rule it out."""
 
 
 _KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold-cli[cel]'`"
+_OFFLINE = Unknown("an offline plan does not show the effects on access, data, protection and cost")
 _PARTIAL_PRUNE = (
     "if all manifests of a namespace were removed, its deletions are not in this plan; "
     "use `--prune` with `--selector` or `--namespace`"
@@ -126,6 +132,7 @@ def plan_manifests(options: PlanOptions) -> None:
         raise console.fail("--selector requires --prune, which cannot be used with --offline")
     if options.offline and (options.base or options.connection):
         raise console.fail("--base and --connection cannot be used with --offline")
+    selected = _selected_risks(options)
     read = partial(
         read_manifests,
         recursive=options.recursive,
@@ -143,15 +150,28 @@ def plan_manifests(options: PlanOptions) -> None:
         warnings.append(_PARTIAL_PRUNE)
     _warn_of_omissions(manifests, warnings, offline=options.offline)
     if options.offline:
-        plan = Plan(plan_offline(manifests))
+        plan = Plan(plan_offline(manifests), unknowns=[_OFFLINE])
     else:
         from freehold_cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no Kubernetes client.
 
         plan = plan_online(manifests, base, options)
     for each in plan.warnings:
         console.warning(each)
-    _print_plan(plan.entries, [*warnings, *plan.warnings], options.output, offline=options.offline)
-    raise typer.Exit(_exit_code(plan.entries, offline=options.offline))
+    review = Review(replace(plan, warnings=[*warnings, *plan.warnings]), options.verbose)
+    _print_plan(review, options.output, offline=options.offline)
+    failures = list(review.failures(selected))
+    for each in failures:
+        console.error(each)
+    raise typer.Exit(_exit_code(review, fails=bool(failures), offline=options.offline))
+
+
+def _selected_risks(options: PlanOptions) -> frozenset[Risk]:
+    if options.fail_on and options.offline:
+        raise console.fail("--fail-on cannot be used with --offline, which does not compare with the account")
+    try:
+        return parse_risks(options.fail_on or ())
+    except ValueError as error:
+        raise console.fail(f"--fail-on: {error}") from error
 
 
 def _split_kustomizations(paths: Sequence[Path]) -> tuple[list[Path], list[Path]]:
@@ -160,21 +180,23 @@ def _split_kustomizations(paths: Sequence[Path]) -> tuple[list[Path], list[Path]
     return [each for each in paths if each not in built], built
 
 
-def _exit_code(entries: Sequence[PlanEntry], *, offline: bool) -> int:
-    if any(each.action is PlanAction.DENY for each in entries):
+def _exit_code(review: Review, *, fails: bool, offline: bool) -> int:
+    if review.denied:
         return EXIT_FAILURE
-    return EXIT_CHANGES if not offline and any(each.action.is_change for each in entries) else 0
+    if fails:
+        return EXIT_FAIL_ON
+    return EXIT_CHANGES if not offline and any(each.action.is_change for each in review.plan.entries) else 0
 
 
-def _print_plan(entries: Sequence[PlanEntry], warnings: Sequence[str], output: PlanFormat, *, offline: bool) -> None:
+def _print_plan(review: Review, output: PlanFormat, *, offline: bool) -> None:
     if output is PlanFormat.JSON:
-        console.print_json([each.to_json() for each in entries])
+        console.print_json(review.to_json())
     elif output is PlanFormat.MARKDOWN:
-        typer.echo(format_markdown(entries, warnings))
+        typer.echo(format_markdown(review))
     elif offline:
-        _print_script(entries)
+        _print_script(review.plan.entries)
     else:
-        print_text(entries)
+        print_text(review)
 
 
 def _warn_of_omissions(manifests: Sequence[Mapping[str, Any]], warnings: Sequence[str], *, offline: bool) -> None:

@@ -15,7 +15,7 @@ from freehold.snowflake.client.effects import Altered, Created, Disabled, Droppe
 from freehold.snowflake.dry_run.client import Recorded
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.steps import FieldDiff
-from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
+from freehold_cli.plan.output import TAKES_OVER, ObjectFieldDiff, PlanAction, PlanEntry
 from freehold_controllers.common.status import NOTICES
 from freehold_controllers.snowflake.dry_run.reconciler import Event, Outcome
 
@@ -29,6 +29,11 @@ _POSTPONING = (Reason.RECONCILE_PAUSED, Reason.TRANSFER_PENDING)
 _OUTCOME_EVENTS = (Reason.RELEASED, Reason.CLAIM_TRANSFERRED)
 """The Events that say what becomes of an object for which no statement is sent."""
 _NOTE_EVENTS = (Reason.DANGLING_REFERENCE, Reason.OWNER_MISMATCH, Reason.LISTING_INCOMPLETE)
+
+
+def _format_event(event: Event) -> str:
+    """Mark the message of an Event as a prediction, because it may be in the past tense."""
+    return event.message if event.reason == Reason.LISTING_INCOMPLETE else f"expected result: {event.message}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,9 +131,9 @@ class Reconciled:
             return "drift is reported but not corrected"
         messages = [f"{format_names(names)} is kept, and moves to {key}" for key, names in self.moved.items()]
         said = (Reason.RELEASED,) if self.moved else _OUTCOME_EVENTS
-        messages += (each.message for each in self.events if each.reason in said)
+        messages += (_format_event(each) for each in self.events if each.reason in said)
         if self.recorded.statements and self._has_event(Reason.ADOPTED):
-            messages.insert(0, "takes over what already exists")
+            messages.insert(0, TAKES_OVER)
         return "; ".join(messages)
 
     def _effect_notes(self) -> Iterator[str]:
@@ -142,7 +147,7 @@ class Reconciled:
 
     def _status_notes(self) -> Iterator[str]:
         yield from self.recorded.notes
-        yield from (each.message for each in self.events if each.reason in _NOTE_EVENTS)
+        yield from (_format_event(each) for each in self.events if each.reason in _NOTE_EVENTS)
         if self.outcome.writer and not self.resource.deleting:
             yield from (each.message for each in get_conditions(self.outcome.writer.resource) if each.type in NOTICES)
 

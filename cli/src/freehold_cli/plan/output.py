@@ -1,9 +1,7 @@
-"""Plan entries, one per object, and their output as text or JSON."""
+"""Plan entries, one per object, and the other parts of a plan. The package `review` prints them."""
 
 from __future__ import annotations
 
-import re
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
@@ -11,17 +9,18 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
 import yaml
-from rich.text import Text
 
 from freehold.base.sql import MASK
 from freehold.kube.objects import Key
 from freehold.snowflake.model.steps import FieldDiff
-from freehold_cli import console
 from freehold_cli.console import escape_unprintable
 from freehold_cli.locations import LocatedError
 
 if TYPE_CHECKING:  # An offline plan loads no client.
     from freehold.snowflake.client.effects import Effect
+
+TAKES_OVER = "takes over what already exists"
+"""The reason of an entry that adopts an object and changes it. The action `adopt` changes nothing."""
 
 
 class PlanAction(StrEnum):
@@ -63,16 +62,6 @@ def _format_value(value: Any) -> str:
     return orjson.dumps(value).decode()
 
 
-_QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*+'?|"[^"]*+"?|\$\$(?:\$(?!\$)|[^$]|(?!))*+\${0,2}""", re.DOTALL)
-
-
-def _removes(statement: str) -> bool:
-    """Return True if a statement drops or revokes anything, or unsets a policy or tag."""
-    words = set(re.findall(r"\w+", _QUOTED.sub(" ", statement)))
-    protects = "TAG" in words or any(each.endswith("POLICY") for each in words)
-    return not words.isdisjoint(("DROP", "REVOKE", "REMOVE")) or ("UNSET" in words and protects)
-
-
 @dataclass(frozen=True, slots=True)
 class PlanEntry:
     """The plan for one object.
@@ -84,6 +73,7 @@ class PlanEntry:
         reason: Reason that the resource is denied or the object is left unchanged.
         manifest: The Kubernetes object to create, if any.
         runs_script: The resource may run any SQL.
+        is_child: The object is one of several that the resource has, each with its own entry.
         effects: What the statements do, in their order.
         before, after: The spec before and after the apply. None if the resource does not exist then.
         edited: The apply creates, changes or deletes the resource itself.
@@ -99,6 +89,7 @@ class PlanEntry:
     notes: tuple[str, ...] = ()
     manifest: Mapping[str, Any] | None = None
     runs_script: bool = False
+    is_child: bool = False
     errors: tuple[LocatedError, ...] = ()
     effects: tuple[Effect, ...] = field(default=(), compare=False, repr=False)
     before: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)
@@ -106,15 +97,31 @@ class PlanEntry:
     edited: bool = field(default=True, compare=False)
 
     @property
-    def is_destructive(self) -> bool:
-        """True if the change may remove an object, data, a privilege or a policy, or needs a confirmation."""
+    def removes(self) -> bool:
+        """True if the change may remove an object, an item of one or a privilege, or needs a confirmation."""
         if self.runs_script or self.action in (PlanAction.DROP, PlanAction.RECREATE):
             return True
-        if not self.statements or (self.action is PlanAction.CREATE and self.statements[0].startswith("CREATE")):
+        if not self.effects:
+            return False
+        from freehold.snowflake.client.effects import Created, Disabled, Dropped, Revoked  # noqa: PLC0415
+
+        if any(isinstance(each, Created) and each.kind.transfer for each in self.effects):
+            return True
+        if self.action is PlanAction.CREATE and not any(isinstance(each, Revoked) for each in self.effects):
             return False
         if any(isinstance(each, FieldDiff) and (each.cost or (each.path and each.reset)) for each in self.differences):
             return True
-        return any(map(_removes, self.statements))
+        return any(isinstance(each, Dropped | Disabled | Revoked) for each in self.effects)
+
+    @property
+    def is_unrelated(self) -> bool:
+        """True if the apply changes neither the resource nor its object."""
+        return self.action is PlanAction.NONE and not self.edited
+
+    @property
+    def object_differences(self) -> list[ObjectFieldDiff]:
+        """The differences in Kubernetes objects."""
+        return [each for each in self.differences if isinstance(each, ObjectFieldDiff)]
 
     @property
     def is_notable(self) -> bool:
@@ -124,7 +131,14 @@ class PlanEntry:
     @property
     def title(self) -> str:
         """The action, the resource and the object, on one line."""
-        return escape_unprintable(f"{self.action.value} {self.resource}{f': {self.object}' if self.object else ''}")
+        return escape_unprintable(f"{self.action.value} {self.title_without_action}")
+
+    @property
+    def title_without_action(self) -> str:
+        """The resource and the object. A child comes first, because the action does not apply to its resource."""
+        if not self.object:
+            return str(self.resource)
+        return f"{self.object} of {self.resource}" if self.is_child else f"{self.resource}: {self.object}"
 
     @property
     def details(self) -> list[str]:
@@ -145,7 +159,6 @@ class PlanEntry:
             "name": self.resource.name,
             "object": self.object,
             "action": self.action.value,
-            "destructive": self.is_destructive,
             "fields": [
                 {"name": each.name, "action": "reset" if each.reset else "set", "message": _format_difference(each)}
                 for each in self.differences
@@ -192,51 +205,40 @@ class AccessChange:
     summary: str
     privileges: tuple[str, ...] = ()
 
+    def to_json(self) -> dict[str, Any]:
+        """Return the change in the format of `--output json`."""
+        return {
+            "class": self.risk,
+            "subject": self.subject,
+            "users": self.users,
+            "message": self.summary,
+            "privileges": self.privileges,
+        }
+
+
+@dataclass(frozen=True, slots=True)
+class RiskyChange:
+    """A change of the object `subject` that drops data, removes protection or raises cost."""
+
+    risk: Risk
+    resource: Key
+    subject: str
+    message: str
+
+    def to_json(self) -> dict[str, Any]:
+        """Return the change in the format of `--output json`."""
+        key = {"kind": self.resource.kind, "namespace": self.resource.namespace, "name": self.resource.name}
+        return {**key, "object": self.subject, "message": self.message}
+
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The result of `freehold plan`. `warnings` concern the whole plan, and contain no text from a manifest."""
+    """The result of `freehold plan`. `warnings` concern the whole plan."""
 
     entries: Sequence[PlanEntry]
     warnings: Sequence[str] = ()
     unknowns: Sequence[Unknown] = ()
     access: Sequence[AccessChange] = ()
-
-
-_ACTION_SYMBOLS = {
-    PlanAction.CREATE: ("+", "green"),
-    PlanAction.ALTER: ("~", "yellow"),
-    PlanAction.RENAME: (">", "yellow"),
-    PlanAction.ADOPT: ("&", "cyan"),
-    PlanAction.RECREATE: ("±", "red"),
-    PlanAction.DROP: ("-", "red"),
-    PlanAction.NONE: ("=", "dim"),
-    PlanAction.DENY: ("!", "red"),
-}
-
-
-def format_summary(entries: Sequence[PlanEntry]) -> str:
-    """Summarize a plan in one line."""
-    counts = Counter(each.action for each in entries)
-    changes = ", ".join(f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change)
-    denied = f"; {counts[PlanAction.DENY]} denied" if counts[PlanAction.DENY] else ""
-    return f"{changes or 'no changes'}{denied}"
-
-
-def print_text(entries: Sequence[PlanEntry]) -> None:
-    """Print a plan for a terminal."""
-    for entry in (each for each in entries if each.is_notable):
-        symbol, style = _ACTION_SYMBOLS[entry.action]
-        lines = [
-            Text(f"{symbol} {entry.title}", "red" if entry.is_destructive else style),
-            *(Text(f"    {escape_unprintable(each)}") for each in entry.details),
-            *(Text(f"    {format_statement(each, indent=' ' * 8)}", "bold") for each in entry.statements),
-            *(Text(f"    {escape_unprintable(each)}", "bold") for each in entry.manifest_lines),
-        ]
-        console.out.print(Text("\n").join(lines))
-        for note in entry.notes:
-            console.warning(f"{entry.resource}: {note}")
-    console.out.print(f"Plan: {format_summary(entries)}.", markup=False)
 
 
 def format_statement(statement: str, *, indent: str) -> str:

@@ -32,7 +32,7 @@ from freehold.postgres.sql import statements
 from freehold.postgres.sql.catalog import postgres_record
 from freehold_cli.manifests import apply_manifest, error_messages, manifest_namespace
 from freehold_cli.plan.manifests import check_admission, overlay_manifests
-from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
+from freehold_cli.plan.output import TAKES_OVER, ObjectFieldDiff, PlanAction, PlanEntry
 
 if TYPE_CHECKING:  # The offline commands import this module.
     from freehold.kube.client import KubeClient
@@ -79,8 +79,8 @@ def plan_deletion(resource: Object) -> Iterator[PlanEntry]:
 def _plan_removal(resource: Key, description: str, policy: str | None) -> PlanEntry:
     if statements.should_retain(policy):
         reason = "no longer declared, but kept because its deletion policy is not Delete"
-        return PlanEntry(resource, description, PlanAction.NONE, reason=reason)
-    return PlanEntry(resource, description, PlanAction.DROP)
+        return PlanEntry(resource, description, PlanAction.NONE, reason=reason, is_child=True)
+    return PlanEntry(resource, description, PlanAction.DROP, is_child=True)
 
 
 class _PostgresPlanner:
@@ -100,7 +100,7 @@ class _PostgresPlanner:
         except ValidationError as error:
             # The parent is unreadable, and the notes name it.
             first, others = PlanEntry(resource.key, "", PlanAction.DENY, reason="; ".join(error_messages(error))), []
-        return [_with_notes(first, notes), *others]
+        return [replace(each, is_child=True) for each in (_with_notes(first, notes), *others)]
 
     async def _plan_children(self, resource: Object) -> list[PlanEntry]:
         spec = resource.parsed(CUSTOM_KINDS[resource.kind].resource.spec)
@@ -182,6 +182,8 @@ def _plan_child(
     patch = build_merge_patch(desired.fields, desired.body, existing) or {}
     differences = (*_patch_diffs(patch, existing.raw), *_parameter_diffs(desired, existing))
     if check.ownership is not Ownership.OWNED:
+        if any(each.name.startswith("spec.") for each in differences):
+            return PlanEntry(resource, description, PlanAction.ALTER, differences, reason=TAKES_OVER)
         return PlanEntry(resource, description, PlanAction.ADOPT, differences)
     return PlanEntry(resource, description, PlanAction.ALTER if differences else PlanAction.NONE, differences)
 

@@ -298,8 +298,8 @@ class SnowflakePlan:
         """Say whether the resource is edited, and where the cause of a denial is."""
         key = entry.resource
         stored, resource = self._stored.get(key), self._scheduler.resources.get(key)
-        is_unchanged = key not in self._stored or (stored and resource and stored.generation == resource.generation)
-        entry = replace(entry, edited=not is_unchanged)
+        is_same = stored and resource and _version(stored) == _version(resource)
+        entry = replace(entry, edited=key in self._stored and not is_same)
         if entry.action is not PlanAction.DENY or resource is None:
             return entry
         blocked = self._scheduler.outcomes[key].blocked
@@ -314,6 +314,11 @@ class SnowflakePlan:
 
 async def _for_each(operation: Callable[[T], Awaitable[None]], items: Iterable[T]) -> None:
     await run_concurrently([partial(operation, each) for each in items], limit=MAX_CONCURRENT_RESOURCES)
+
+
+def _version(resource: Object) -> object:
+    """Return a value that differs after an edit. An edit of annotations makes no new generation."""
+    return resource.generation, resource.metadata.get("annotations") or {}
 
 
 def _holder(resource: Object) -> Holder:

@@ -110,7 +110,7 @@ def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant,
     assert result.exit_code == 0, result.stderr
     tenant.wait_ready("providerconfig", "default")
     plan = f"freehold plan -k imported --output=json --allowed-hosts={emulator.host}:{emulator.port} || [ $? = 2 ]"
-    assert {each["action"] for each in json.loads(shell(tenant, tmp_path, plan))} == {"adopt"}
+    assert {each["action"] for each in json.loads(shell(tenant, tmp_path, plan))["resources"]} == {"adopt"}
     for command in ("apply", "wait --for=condition=Ready --timeout=2m", "delete --timeout=2m"):
         shell(tenant, tmp_path, f"kubectl kustomize imported | kubectl {command} -f -")
     assert not [each.text for each in emulator.statements(f'{WRITES}.*"tf', since=since, outcome="ok")]

@@ -30,7 +30,7 @@ def plan(
         env={"KUBECONFIG": str(tenant.control_plane.kubeconfig), **environment},
     )
     assert result.stdout, result.stderr
-    return json.loads(result.stdout), result.returncode
+    return json.loads(result.stdout)["resources"], result.returncode
 
 
 def manifest(tenant: Tenant, kind: str, resource: str, **spec: Any) -> dict[str, Any]:

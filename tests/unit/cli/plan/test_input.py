@@ -161,7 +161,7 @@ def test_scalars_and_nulls_are_read_as_by_kubectl(value: str) -> None:
 
 def test_missing_cel_library_is_reported_in_the_comment(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(command, "can_evaluate_cel", lambda: False)
-    assert "> **Warning:** the CEL rules" in plan("-f", "-", "-o", "markdown", stdin=DATABASE).stdout
+    assert "\n! the CEL rules" in plan("-f", "-", "-o", "markdown", stdin=DATABASE).stdout
 
 
 def _rules(node: object) -> Iterator[str]:

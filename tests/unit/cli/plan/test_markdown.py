@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Any
 
 import pytest
 from markdown_it import MarkdownIt
 
 from freehold.kube.objects import Key
-from freehold_cli.plan.markdown import format_markdown
-from freehold_cli.plan.output import PlanAction, PlanEntry
+from freehold_cli.plan.output import AccessChange, Plan, PlanAction, PlanEntry, Risk, Unknown
+from freehold_cli.plan.review import markdown
+from freehold_cli.plan.review.summary import Review
 
 GITHUB_LIMIT = 65_536
+
+
+def format_markdown(planned: list[PlanEntry], **parts: Any) -> str:
+    return markdown.format_markdown(Review(Plan(planned, **parts)))
 
 
 def entries(action: PlanAction, count: int, statement: str, kind: str = "Table") -> list[PlanEntry]:
@@ -30,28 +36,42 @@ def test_summary_comes_first_and_destructive_changes_are_not_collapsed() -> None
         ]
     )
     visible, collapsed = comment.split("<details>")
-    assert visible.startswith("### Freehold plan: 2 to create, 1 to drop\n\n> [!CAUTION]")
-    assert "| Kind | Create | Drop |\n| --- | --: | --: |\n| Schema |  | 1 |\n| Table | 2 |  |" in visible
+    assert visible.startswith("### Freehold plan: 2 to create, 1 to drop\n\n#### Destructive changes (1)")
+    assert "| Kind | Create | Drop |\n| --- | --: | --: |\n| Schema |  | 1 |\n| Table | 2 |  |" in comment
     assert "DROP SCHEMA S;" in visible
     assert collapsed.startswith("<summary>Create Table (2)</summary>")
     assert "none-0" not in comment
 
 
-@pytest.mark.parametrize(
-    ("action", "statement", "destructive"),
-    [
-        (PlanAction.ALTER, 'ALTER TABLE "T" DROP COLUMN "C"', True),
-        (PlanAction.ALTER, 'ALTER TABLE "T" MODIFY COLUMN "C" UNSET MASKING POLICY', True),
-        (PlanAction.ADOPT, 'ALTER USER "U" UNSET COMMENT, NETWORK_POLICY', True),
-        (PlanAction.ALTER, 'REVOKE USAGE ON DATABASE "D" FROM ROLE "R"', True),
-        (PlanAction.CREATE, 'GRANT OWNERSHIP ON TABLE "T" TO ROLE "R" REVOKE CURRENT GRANTS', True),
-        (PlanAction.RECREATE, "", True),
-        (PlanAction.ALTER, "ALTER TABLE \"DROP\" SET COMMENT = 'do not '' DROP \\\\'", False),
-        (PlanAction.CREATE, 'CREATE TASK "T" AS DROP TABLE X', False),
-    ],
-)
-def test_removals_are_destructive(action: PlanAction, statement: str, destructive: bool) -> None:
-    assert entries(action, 1, statement)[0].is_destructive is destructive
+def test_access_comes_first_and_is_aligned() -> None:
+    users = ("JANE", "BOB", *(f"U{each}" for each in range(12)))
+    access = [
+        AccessChange(None, "BOB", (), "leaves REPORTER, but still reads SALES.MARTS through ANALYST"),
+        AccessChange(Risk.LOSES_ACCESS, "LOADER", ("FIVETRAN",), "loses USAGE on warehouse LOADING"),
+        AccessChange(Risk.GAINS_ACCESS, "ANALYST", users, "reads SHOP.PAYROLL: 9 tables, and future ones"),
+    ]
+    assert format_markdown(entries(PlanAction.ALTER, 1, "GRANT"), access=access).splitlines()[:9] == [
+        "### Freehold plan: 14 users gain access, 1 user loses access; 1 to alter",
+        "",
+        "#### Access (3)",
+        "",
+        "````diff",
+        "+ ANALYST (JANE, BOB and 12 more)   reads SHOP.PAYROLL: 9 tables, and future ones",
+        "- LOADER (FIVETRAN)                 loses USAGE on warehouse LOADING",
+        "  BOB                               leaves REPORTER, but still reads SALES.MARTS through ANALYST",
+        "````",
+    ]
+
+
+def test_access_displaces_statements_but_no_other_section() -> None:
+    access = [AccessChange(Risk.GAINS_ACCESS, f"R{each}", (), "reads é" * 10) for each in range(3000)]
+    drop = PlanEntry(Key("PostgresDatabase", "team", "d"), "database app", PlanAction.DROP)
+    denial = PlanEntry(Key("Database", "team", "d"), "", PlanAction.DENY, reason="it is owned by another team")
+    planned = [*entries(PlanAction.CREATE, 500, "CREATE TABLE T"), drop, denial]
+    comment = format_markdown(planned, access=access, warnings=["w" * 70_000], unknowns=[Unknown("no listing")])
+    assert len(comment.encode()) < GITHUB_LIMIT
+    assert [each in comment for each in ("app   is dropped", denial.reason, "? no listing", "! www")] == [True] * 4
+    assert (comment.count("\n+ R") > 500, "CREATE TABLE" in comment) == (True, False)
 
 
 def test_large_plan_fits_and_shows_every_destructive_change() -> None:
@@ -76,8 +96,8 @@ def test_destructive_changes_that_do_not_fit_are_counted_and_leave_room_for_deni
 
 def test_adoptions_do_not_displace_statements() -> None:
     adoptions = [replace(each, statements=()) for each in entries(PlanAction.ADOPT, 1500, "")]
-    comment = format_markdown([*adoptions, *entries(PlanAction.ADOPT, 1, "ALTER TABLE T SET COMMENT = 'changed'")])
-    assert "<summary>Adopt and alter Table (1)</summary>" in comment
+    comment = format_markdown([*adoptions, *entries(PlanAction.ALTER, 1, "ALTER TABLE T SET COMMENT = 'changed'")])
+    assert "<summary>Alter Table (1)</summary>" in comment
     assert "SET COMMENT = 'changed';" in comment
 
 
@@ -96,3 +116,15 @@ def test_user_input_stays_inside_code_blocks(action: PlanAction, breakout: str) 
     (fence,) = (each for each in tokens if "EVIL" in each.content)
     assert fence.type == "fence"
     assert "\n-- drop EVIL" not in fence.content
+
+
+@pytest.mark.parametrize(
+    "text", ["````", "\n````\n# EVIL", "x" * 108 + " ```` " + "EVIL" * 30, "\r````\r<img src=EVIL>"]
+)
+def test_names_and_errors_of_the_account_stay_inside_code_blocks(text: str) -> None:
+    access = [AccessChange(risk, text, (), f"{text} EVIL") for risk in (None, Risk.GAINS_ACCESS)]
+    drop = PlanEntry(Key("PostgresDatabase", "team", "d"), f"database {text}", PlanAction.DROP)
+    comment = format_markdown([drop], access=access, warnings=[text, "EVIL"], unknowns=[Unknown(text), Unknown("EVIL")])
+    tokens = MarkdownIt().parse(comment)
+    assert {each.type for each in tokens if "EVIL" in each.content} == {"fence"}
+    assert sum(each.type == "fence" for each in tokens) == 5

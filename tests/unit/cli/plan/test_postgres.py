@@ -75,7 +75,7 @@ def plan(cluster: CliCluster, folder: Path, *manifests: dict[str, Any]) -> tuple
     before = copy.deepcopy(cluster.kube.objects), list(cluster.kube.writes)
     result = cluster.run("plan", "-f", str(file), "--output=json")
     assert (cluster.kube.objects, cluster.kube.writes) == before, "plan wrote to the cluster"
-    return orjson.loads(result.stdout), result.exit_code
+    return orjson.loads(result.stdout)["resources"], result.exit_code
 
 
 def create_cluster(cluster: CliCluster, folder: Path) -> None:
@@ -158,7 +158,8 @@ def test_foreign_cluster_is_denied_unless_adopted(cluster: CliCluster, tmp_path:
     assert (denied["action"], code) == ("deny", 1)
     assert "already exists and is not managed by this resource" in denied["message"]
     entries, _ = plan(cluster, tmp_path, postgres(adoptionPolicy="adopt"))
-    assert actions(entries)["Cluster orders"] == "adopt"
+    (adopted,) = (each for each in entries if each["object"] == "Cluster orders")
+    assert (adopted["action"], adopted["message"]) == ("alter", "takes over what already exists")
 
 
 def test_database_owned_by_another_resource_is_denied(cluster: CliCluster, tmp_path: Path) -> None:
@@ -222,7 +223,7 @@ def test_text_and_markdown_output_show_child_manifests(cluster: CliCluster, tmp_
     file = tmp_path / "manifests.yaml"
     file.write_text(yaml.safe_dump_all([class_(), postgres()]))
     text = cluster.run("plan", "-f", str(file)).stdout
-    assert "+ create PostgresCluster a/orders: Cluster orders" in text
+    assert "+ create Cluster orders of PostgresCluster a/orders" in text
     assert "        instances: 3" in text or "      instances: 3" in text
     assert "ownerReferences" not in text
     comment = cluster.run("plan", "-f", str(file), "--output=markdown").stdout

@@ -51,7 +51,7 @@ def plan(manifests: Sequence[Manifest], *options: str, namespace: str = "n") -> 
     arguments = ["plan", "-f", "-", *(["-n", namespace] if namespace else []), "-o", "json", *options]
     result = RUNNER.invoke(app, arguments, input=yaml.safe_dump_all(manifests), catch_exceptions=False)
     assert result.stdout, result.stderr
-    return {each["name"]: each for each in orjson.loads(result.stdout)}, result.exit_code
+    return {each["name"]: each for each in orjson.loads(result.stdout)["resources"]}, result.exit_code
 
 
 def actions(manifests: Sequence[Manifest], *options: str) -> dict[str, str]:

@@ -59,7 +59,7 @@ def plan(cluster: CliCluster, folder: Path, *manifests: dict[str, Any], options:
     before = copy.deepcopy(cluster.kube.objects), list(cluster.kube.writes)
     result = cluster.run("plan", "-f", str(file), "--output=json", *options)
     assert (cluster.kube.objects, cluster.kube.writes) == before, "a plan has written to the cluster"
-    return orjson.loads(result.stdout), result.exit_code
+    return orjson.loads(result.stdout)["resources"], result.exit_code
 
 
 def record_ownership(cluster: CliCluster, identity: Identity, created_on: Any, resource: str, kind: str) -> None:
@@ -238,7 +238,7 @@ def test_markdown_output_contains_statements(cluster: CliCluster, tmp_path: Path
     file = tmp_path / "w.yaml"
     file.write_text(yaml.safe_dump(manifest(comment="a | ```")))
     result = cluster.run("plan", "-f", str(file), "--output=markdown")
-    assert result.stdout.startswith("### Freehold plan: 1 to create")
+    assert result.stdout.startswith("### Freehold plan: cost rises; 1 to create")
     assert "````sql" in result.stdout
     assert "CREATE WAREHOUSE \"W\" COMMENT = 'a | ```';" in result.stdout
 

@@ -1,7 +1,8 @@
-"""A plan as a pull request comment: the counts, then destructive changes and denials, then the rest by kind.
+"""A plan as a pull request comment: the risks, the denials, what is not known, and the changes by kind.
 
 Text from manifests, the cluster and the account appears only inside code blocks, where GitHub renders no link, image,
-HTML or mention. A comment that would be too long loses details first, then the entries that matter least.
+HTML or mention. A comment that would be too long loses details first, then the entries that matter least. The
+risks are shortened last.
 """
 
 from __future__ import annotations
@@ -12,24 +13,24 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain
 
-from freehold.base.text import pluralize
 from freehold_cli.console import escape_unprintable
-from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement, format_summary
+from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement
+from freehold_cli.plan.review.sections import WIDTH, Section, list_section, risk_sections, unknown_section
+from freehold_cli.plan.review.summary import Review
 
 MAX_COMMENT_SIZE = 65_000
 """Size limit in UTF-8 bytes. GitHub allows 65,536 characters, which leaves room for a marker and a link."""
 
 _FENCE = "````"
-_WIDTH = 110
 _SHORT_LINE, _LONG_ENTRY = 300, 4_000
 """Characters that remain of a line and of an entry if the comment would be too long."""
-_RESERVED_DENIALS = 10
-"""Number of denials that not even destructive changes displace."""
+_RESERVED_ITEMS = 10
+"""Number of items of a section of risks, denials or warnings that no other section displaces."""
 _LISTED_RESOURCES = 10
 """Number of resources that are named for one reason, if the comment would be too long."""
 _NOTICE_SIZE = 120
 """Size that is reserved for each line which counts omissions."""
-_CATEGORIES = ("Rename", "Alter", "Adopt and alter", "Create", "Adopt", "Notes on unchanged")
+_CATEGORIES = ("Rename", "Alter", "Create", "Adopt", "Notes on unchanged")
 """The collapsed changes, most important first."""
 
 
@@ -51,11 +52,12 @@ class _Section:
     title: str
     items: Sequence[_Item]
     collapsed: bool = False
+    language: str = "sql"
 
     def render(self) -> str:
         title = f"{self.title} ({sum(each.count for each in self.items):,})"
         shown = "".join(each.shown for each in self.items)
-        parts = [f"{_FENCE}sql\n{shown}{_FENCE}"] if shown else []
+        parts = [f"{_FENCE}{self.language}\n{shown}{_FENCE}"] if shown else []
         if omitted := sum(each.count for each in self.items if not each.shown):
             parts.append(f"**{omitted:,} of these did not fit in this comment.**")
         if self.collapsed:
@@ -63,22 +65,24 @@ class _Section:
         return "\n\n".join([f"#### {title}", *parts])
 
 
-def format_markdown(entries: Sequence[PlanEntry], warnings: Sequence[str] = ()) -> str:
-    """Return a comment of at most `MAX_COMMENT_SIZE` bytes. `warnings` concern the whole plan, and are trusted."""
+def format_markdown(review: Review) -> str:
+    """Return a comment of at most `MAX_COMMENT_SIZE` bytes."""
+    opening = [
+        *map(_text_section, risk_sections(review)),
+        _Section("Denied", _denial_items(review.denied)),
+        _text_section(unknown_section(review)),
+        _text_section(list_section("Warnings", "!", review.plan.warnings)),
+    ]
     # A drop of a whole object usually matters more than that of a grant.
-    destructive = sorted((each for each in entries if each.is_destructive), key=_only_revokes)
+    destructive = sorted(filter(review.is_destructive, review.shown), key=_only_revokes)
     first = _Section("Destructive changes", [*map(_entry_item, destructive)])
-    denied = _Section("Denied", _denial_items(each for each in entries if each.action is PlanAction.DENY))
-    others = [each for each in entries if each.is_notable and not each.is_destructive]
+    others = [each for each in review.shown if not review.is_destructive(each)]
     categories = [_collapsed_sections(name, others) for name in _CATEGORIES]
-    sections = [each for each in (first, denied, *chain(*categories)) if each.items]
-    head = [f"### Freehold plan: {format_summary(entries)}", *(f"> **Warning:** {each}" for each in warnings)]
-    if destructive:
-        head.append(f"> [!CAUTION]\n> This plan has {pluralize(len(destructive), 'destructive change')}.")
-    head += filter(None, [_count_table(entries)])
+    sections = [each for each in (*opening, first, *chain(*categories)) if each.items]
+    head, closing = f"### Freehold plan: {review.headline}", [_count_table(review.plan.entries), review.omission]
 
     def render(*tail: str) -> str:
-        return "\n\n".join([*head, *(each.render() for each in sections), *tail])
+        return "\n\n".join(filter(None, [head, *(each.render() for each in sections), *closing, *tail]))
 
     items = [item for each in sections for item in each.items]
     for each in items:
@@ -88,9 +92,15 @@ def format_markdown(entries: Sequence[PlanEntry], warnings: Sequence[str] = ()) 
     for each in items:
         each.shown = ""
     notice = "**This comment is shortened.** Run `freehold plan` without `--output markdown` for the complete plan."
-    room = MAX_COMMENT_SIZE - _size(render(notice)) - len(sections) * len(f"{_FENCE}sql\n{_FENCE}\n\n") - _NOTICE_SIZE
-    urgent = [*denied.items[:_RESERVED_DENIALS], *first.items, *denied.items]
-    for group in (urgent, *([item for each in category for item in each.items] for category in categories)):
+    room = MAX_COMMENT_SIZE - _size(render(notice)) - len(sections) * len(f"{_FENCE}diff\n{_FENCE}\n\n") - _NOTICE_SIZE
+    groups = [
+        [item for each in opening for item in each.items[:_RESERVED_ITEMS]],
+        *(each.items for each in sorted(opening, key=lambda each: len(each.items))),
+        first.items,
+        *([item for each in category for item in each.items] for category in categories),
+    ]
+    room = _fill(((each, each.brief) for each in groups[0]), room)
+    for group in groups[1:]:
         room = _fill(((each, each.brief) for each in group if not each.shown), room)
         room = _fill(((each, each.medium) for each in group if each.shown), room)
     _fill(((each, each.full) for each in items if each.shown), room)
@@ -140,7 +150,15 @@ def _collapsed_sections(category: str, entries: Iterable[PlanEntry]) -> list[_Se
 def _category(entry: PlanEntry) -> str:
     if entry.action is PlanAction.NONE:
         return "Notes on unchanged"
-    return "Adopt and alter" if entry.action is PlanAction.ADOPT and entry.statements else entry.action.capitalize()
+    return entry.action.capitalize()
+
+
+def _text_section(section: Section) -> _Section:
+    return _Section(section.title, [_item(each, each) for each in section.items], language="diff")
+
+
+def _item(brief: str, full: str) -> _Item:
+    return _Item(f"{_shorten(brief, _SHORT_LINE)}\n", f"{_shorten(full, _LONG_ENTRY)}\n", f"{full}\n")
 
 
 def _entry_item(entry: PlanEntry) -> _Item:
@@ -148,15 +166,15 @@ def _entry_item(entry: PlanEntry) -> _Item:
     lines = [title, *_comments(entry.details), *_comments(f"note: {each}" for each in entry.notes)]
     lines += (format_statement(each, indent="    ") for each in entry.statements)
     lines += (f"    {escape_unprintable(each)}" for each in entry.manifest_lines)
-    full = "\n".join(lines)
-    return _Item(f"{_shorten(title, _SHORT_LINE)}\n", f"{_shorten(full, _LONG_ENTRY)}\n", f"{full}\n")
+    return _item(title, "\n".join(lines))
 
 
 def _denial_items(entries: Iterable[PlanEntry]) -> list[_Item]:
     """Return one item for each reason, with the resources that it applies to."""
     groups: dict[tuple[str, ...], list[PlanEntry]] = {}
     for each in entries:
-        groups.setdefault((*each.details, *(f"note: {note}" for note in each.notes)), []).append(each)
+        sent = (f"still sent: {format_statement(text, indent='')}" for text in each.statements)
+        groups.setdefault((*each.details, *(f"note: {note}" for note in each.notes), *sent), []).append(each)
     items = []
     for reasons, group in groups.items():
         titles, explanation = [f"-- {each.title}" for each in group], "\n".join(_comments(reasons))
@@ -176,7 +194,7 @@ def _comments(texts: Iterable[str]) -> Iterator[str]:
     for each in texts:
         yield from textwrap.wrap(
             escape_unprintable(each),
-            _WIDTH,
+            WIDTH,
             initial_indent="--   ",
             subsequent_indent="--     ",
             break_long_words=False,

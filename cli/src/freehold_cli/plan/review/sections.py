@@ -1,0 +1,87 @@
+"""The sections that open a plan, as aligned lines. They are the same in a terminal and in a pull request."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from freehold_cli.console import escape_unprintable
+from freehold_cli.plan.output import AccessChange, Risk
+from freehold_cli.plan.review.summary import Review
+
+WIDTH = 110
+"""Characters in a line. A code block does not wrap longer ones."""
+
+_MAX_SUBJECT_WIDTH = 48
+_NAMED_USERS = 3
+_ACCESS_SYMBOLS = {Risk.GAINS_ACCESS: "+", Risk.LOSES_ACCESS: "-", None: " "}
+_RISK_SECTIONS = (
+    (Risk.DROPS_DATA, "Data that is dropped", "-"),
+    (Risk.REMOVES_PROTECTION, "Protection that is removed or changed", "-"),
+    (Risk.RAISES_COST, "Cost that rises", "!"),
+)
+
+
+class Section(NamedTuple):
+    """A title and escaped items. An item starts with a symbol, and its further lines with at least four spaces."""
+
+    title: str
+    items: Sequence[str]
+
+
+class _Row(NamedTuple):
+    symbol: str
+    subject: str
+    text: str
+    details: Sequence[str] = ()
+
+
+def risk_sections(review: Review) -> list[Section]:
+    """Return the sections on access, data, protection and cost that are not empty."""
+    sections = [Section("Access", _align([_access_row(each, verbose=review.verbose) for each in review.access]))]
+    for risk, title, symbol in _RISK_SECTIONS:
+        rows = [_Row(symbol, each.subject, each.message) for each in review.risky(risk)]
+        sections.append(Section(title, _align(rows)))
+    return [each for each in sections if each.items]
+
+
+def unknown_section(review: Review) -> Section:
+    """Return the section on what the plan cannot know. It may be empty."""
+    return list_section("Not known", "?", (each.message for each in review.unknowns))
+
+
+def list_section(title: str, symbol: str, messages: Iterable[str]) -> Section:
+    """Return a section with one item for each message."""
+    return Section(title, [_wrap(f"{symbol} ", each, indent=4) for each in messages])
+
+
+def _access_row(change: AccessChange, *, verbose: bool) -> _Row:
+    subject, users = change.subject, change.users
+    if len(users) > _NAMED_USERS:
+        subject += f" ({', '.join(users[: _NAMED_USERS - 1])} and {len(users) - _NAMED_USERS + 1:,} more)"
+    elif users and users != (subject,):
+        subject += f" ({', '.join(users)})"
+    return _Row(_ACCESS_SYMBOLS[change.risk], subject, change.summary, change.privileges if verbose else ())
+
+
+def _align(rows: Sequence[_Row]) -> list[str]:
+    subjects = [escape_unprintable(each.subject) for each in rows]
+    width = max((len(each) for each in subjects if len(each) <= _MAX_SUBJECT_WIDTH), default=0)
+    items, indent = [], width + len("+    ")
+    for row, subject in zip(rows, subjects, strict=True):
+        lines = [_wrap(f"{row.symbol} {subject.ljust(width)}   ", row.text, indent=indent)]
+        lines += (" " * (indent + 2) + escape_unprintable(each) for each in row.details)
+        items.append("\n".join(lines))
+    return items
+
+
+def _wrap(start: str, text: str, *, indent: int) -> str:
+    return textwrap.fill(
+        escape_unprintable(text),
+        WIDTH,
+        initial_indent=start,
+        subsequent_indent=" " * indent,
+        break_long_words=False,
+        break_on_hyphens=False,
+    )

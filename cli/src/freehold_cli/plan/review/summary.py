@@ -1,0 +1,166 @@
+"""A plan with its risks, which the text, the Markdown, the JSON and `--fail-on` all report."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from freehold.base.text import format_names, pluralize, suggest
+from freehold.postgres.api.common import DATABASES
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_cli.plan.manifests import UNPREDICTABLE
+from freehold_cli.plan.output import AccessChange, Plan, PlanAction, PlanEntry, Risk, RiskyChange, Unknown
+from freehold_cli.plan.review import postgres
+
+_ACCESS = frozenset({Risk.GAINS_ACCESS, Risk.LOSES_ACCESS})
+_PROTECTION = frozenset({Risk.REMOVES_PROTECTION})
+_HEADLINES = {
+    Risk.DROPS_DATA: "data is dropped",
+    Risk.REMOVES_PROTECTION: "protection is removed or changed",
+    Risk.RAISES_COST: "cost rises",
+}
+
+
+def parse_risks(values: Iterable[str]) -> frozenset[Risk]:
+    """Return the classes in comma-separated lists. Raise ValueError for an unknown or empty one."""
+    names, known = [each.strip() for value in values for each in value.split(",")], [each.value for each in Risk]
+    for name in names:
+        if name not in known:
+            raise ValueError(f"unknown class {name!r}{suggest(name, known) or '.'} The classes are {', '.join(known)}")
+    return frozenset(map(Risk, names))
+
+
+@dataclass(frozen=True)
+class Review:
+    """The view of a plan for its reviewer. `verbose` adds each privilege, and the warnings of unchanged resources."""
+
+    plan: Plan
+    verbose: bool = False
+
+    @cached_property
+    def access(self) -> Sequence[AccessChange]:
+        """The changes in effective access: gains, then losses, then the rest."""
+        order = [Risk.GAINS_ACCESS, Risk.LOSES_ACCESS, None]
+        return sorted(self.plan.access, key=lambda each: order.index(each.risk))
+
+    def risky(self, risk: Risk) -> list[RiskyChange]:
+        """Return the changes of a class that is not about access."""
+        return [each for each in self._risky if each.risk is risk]
+
+    @cached_property
+    def _risky(self) -> Sequence[RiskyChange]:
+        return list(dict.fromkeys(each for entry in self.plan.entries for each in _find_risks(entry)))
+
+    @cached_property
+    def unknowns(self) -> Sequence[Unknown]:
+        """All that the plan cannot know."""
+        found = (each for entry in self.plan.entries for each in _find_unknowns(entry))
+        return list(dict.fromkeys((*self.plan.unknowns, *found)))
+
+    @property
+    def denied(self) -> list[PlanEntry]:
+        return [each for each in self.plan.entries if each.action is PlanAction.DENY]
+
+    @property
+    def shown(self) -> list[PlanEntry]:
+        """The entries that are listed after the denials."""
+        notable = (each for each in self.plan.entries if each.is_notable and each.action is not PlanAction.DENY)
+        return [each for each in notable if self.verbose or not each.is_unrelated]
+
+    @property
+    def omission(self) -> str:
+        """The line that counts the warnings which are not shown, or an empty string."""
+        omitted = [each for each in self.plan.entries if each.is_unrelated and each.is_notable]
+        if self.verbose or not omitted:
+            return ""
+        warnings = pluralize(sum(len(each.notes) + len(each.details) for each in omitted), "warning")
+        return f"Not shown: {warnings} about {pluralize(len(omitted), 'unchanged resource')}. Use `--verbose`."
+
+    def is_destructive(self, entry: PlanEntry) -> bool:
+        """Return True if an entry may remove an object, data, a privilege or a protection, or needs a confirmation."""
+        return entry.removes or any(each.risk is not Risk.RAISES_COST for each in _find_risks(entry))
+
+    @property
+    def headline(self) -> str:
+        """One line with the risks and the counts. It contains no text from a manifest or the account."""
+        risks = [self._count_grantees(Risk.GAINS_ACCESS, "gain"), self._count_grantees(Risk.LOSES_ACCESS, "lose")]
+        risks += (text for risk, text in _HEADLINES.items() if self.risky(risk))
+        counts = Counter(each.action for each in self.plan.entries)
+        changes = [f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change]
+        parts = [", ".join(filter(None, risks)), ", ".join(changes) or "no changes"]
+        if self.denied:
+            parts.append(f"{len(self.denied)} denied")
+        if self.unknowns:
+            parts.append("some effects are not known")
+        return "; ".join(filter(None, parts))
+
+    def _count_grantees(self, risk: Risk, verb: str) -> str:
+        changes = [each for each in self.access if each.risk is risk]
+        users = {user for each in changes for user in each.users}
+        others = {each.subject for each in changes if not each.users} - users
+        counted = []
+        if users:
+            counted.append(pluralize(len(users), "user"))
+        if others:
+            counted.append(pluralize(len(others), "other grantee" if users else "grantee"))
+        if not counted:
+            return ""
+        return f"{' and '.join(counted)} {verb}{'s' if len(users) + len(others) == 1 else ''} access"
+
+    def failures(self, selected: Collection[Risk]) -> Iterator[str]:
+        """Yield the reason for each of the selected classes that occurs, or that the plan cannot rule out."""
+        for risk in (each for each in Risk if each in selected):
+            found = [f"{each.subject} {each.summary}" for each in self.access if each.risk is risk]
+            found += (f"{each.subject} {each.message}" for each in self.risky(risk))
+            hiding = [each.message for each in self.unknowns if risk in each.risks]
+            if found:
+                yield f"--fail-on {risk}: {_first_of(found)}"
+            elif hiding:
+                yield f"--fail-on {risk} cannot be ruled out: {_first_of(hiding)}"
+
+    def to_json(self) -> dict[str, Any]:
+        """Return the plan in the format of `--output json`."""
+        return {
+            "access": [each.to_json() for each in self.access],
+            "dropsData": [each.to_json() for each in self.risky(Risk.DROPS_DATA)],
+            "removesProtection": [each.to_json() for each in self.risky(Risk.REMOVES_PROTECTION)],
+            "raisesCost": [each.to_json() for each in self.risky(Risk.RAISES_COST)],
+            "unknown": [{"message": each.message, "mayHide": sorted(each.risks)} for each in self.unknowns],
+            "warnings": list(self.plan.warnings),
+            "summary": self.headline,
+            "resources": [{**each.to_json(), "destructive": self.is_destructive(each)} for each in self.plan.entries],
+        }
+
+
+def _first_of(texts: Sequence[str]) -> str:
+    return f"{texts[0]} (and {len(texts) - 1:,} more)" if texts[1:] else texts[0]
+
+
+def _find_risks(entry: PlanEntry) -> Iterator[RiskyChange]:
+    if entry.resource.kind not in KINDS:
+        yield from postgres.find_risks(entry)
+        return
+    if entry.effects:
+        from freehold_cli.plan.review import snowflake  # noqa: PLC0415  # An offline plan loads no client.
+
+        yield from snowflake.find_risks(entry)
+    for diff in entry.object_differences:
+        is_wider = diff.name == "spec.access" and any(each not in (diff.actual or ()) for each in diff.desired or ())
+        if is_wider and entry.before is not None:
+            message = "spec.access has a new or changed rule for other namespaces"
+            yield RiskyChange(Risk.REMOVES_PROTECTION, entry.resource, entry.object or str(entry.resource), message)
+
+
+def _find_unknowns(entry: PlanEntry) -> Iterator[Unknown]:
+    key = entry.resource
+    if entry.reason == UNPREDICTABLE:
+        yield Unknown(f"{key}: {UNPREDICTABLE}")
+    elif key.kind == PROVIDER_CONFIG.kind and entry.action is PlanAction.ALTER:
+        names = format_names([each.name for each in entry.differences])
+        yield Unknown(f"{key} changes {names}, which may allow its resources more", _PROTECTION)
+    elif key.kind == DATABASES.kind and (entry.action.is_change or entry.notes):
+        yield Unknown(f"{key}: the access of PostgreSQL roles is not compared", _ACCESS)

@@ -1,0 +1,76 @@
+"""A plan for a terminal: the risks, the denials, what is not known, the changes and a closing line."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterable, Sequence
+
+from rich.text import Text
+
+from freehold_cli import console
+from freehold_cli.console import escape_unprintable
+from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement
+from freehold_cli.plan.review.sections import Section, risk_sections, unknown_section
+from freehold_cli.plan.review.summary import Review
+
+_ACTION_SYMBOLS = {
+    PlanAction.CREATE: ("+", "green"),
+    PlanAction.ALTER: ("~", "yellow"),
+    PlanAction.RENAME: (">", "yellow"),
+    PlanAction.ADOPT: ("&", "cyan"),
+    PlanAction.RECREATE: ("±", "red"),
+    PlanAction.DROP: ("-", "red"),
+    PlanAction.NONE: ("=", "dim"),
+    PlanAction.DENY: ("!", "red"),
+}
+_SECTION_STYLES = {"+": "green", "-": "red", "!": "yellow", "?": "yellow"}
+
+
+def print_text(review: Review) -> None:
+    """Print a plan. Notes go to standard error. A terminal shows the risks again if they have left the screen."""
+    risks, unknown, denied, shown = risk_sections(review), unknown_section(review), review.denied, review.shown
+    lines = _print_sections(risks)
+    if denied:
+        console.out.print("Denied", style="bold")
+        lines += _print_entries(review, denied)
+        console.out.print()
+    lines += _print_sections([unknown] if unknown.items else [])
+    if lines and shown:
+        console.out.print("Changes", style="bold")
+    lines += _print_entries(review, shown)
+    if risks and shown and console.out.is_terminal and lines >= console.out.height:
+        console.out.print()
+        _print_sections(risks)
+    if review.omission:
+        console.out.print(review.omission, style="dim", markup=False)
+    console.out.print(f"Plan: {review.headline}.", markup=False)
+
+
+def _print_sections(sections: Iterable[Section]) -> int:
+    """Print sections, and return the number of lines."""
+    text = Text()
+    for section in sections:
+        text.append(f"{section.title}\n", "bold")
+        for item in section.items:
+            text.append(f"{textwrap.indent(item, '  ')}\n", _SECTION_STYLES.get(item[:1], ""))
+        text.append("\n")
+    console.out.print(text, end="")
+    return text.plain.count("\n")
+
+
+def _print_entries(review: Review, entries: Sequence[PlanEntry]) -> int:
+    """Print entries, and return the number of lines."""
+    count = 0
+    for entry in entries:
+        symbol, style = _ACTION_SYMBOLS[entry.action]
+        lines = [
+            Text(f"{symbol} {entry.title}", "red" if review.is_destructive(entry) else style),
+            *(Text(f"    {escape_unprintable(each)}") for each in entry.details),
+            *(Text(f"    {format_statement(each, indent=' ' * 8)}", "bold") for each in entry.statements),
+            *(Text(f"    {escape_unprintable(each)}", "bold") for each in entry.manifest_lines),
+        ]
+        console.out.print(text := Text("\n").join(lines))
+        for note in entry.notes:
+            console.warning(f"{entry.resource}: {note}")
+        count += len(text.plain.splitlines()) + len(entry.notes)
+    return count

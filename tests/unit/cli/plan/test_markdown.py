@@ -128,3 +128,9 @@ def test_names_and_errors_of_the_account_stay_inside_code_blocks(text: str) -> N
     tokens = MarkdownIt().parse(comment)
     assert {each.type for each in tokens if "EVIL" in each.content} == {"fence"}
     assert sum(each.type == "fence" for each in tokens) == 5
+
+
+def test_statement_of_a_denied_resource_is_not_headed_as_no_change() -> None:
+    comment = format_markdown(entries(PlanAction.DENY, 1, "REVOKE USAGE", "RoleAccess"))
+    assert comment.startswith("### Freehold plan: 1 denied, with 1 still applied in part\n")
+    assert "still sent: REVOKE USAGE;" in comment

@@ -172,7 +172,11 @@ def test_change_is_in_its_section(
 @pytest.mark.slow
 def test_revocation_is_destructive_and_sql_in_a_body_is_not(estate: Estate) -> None:
     estate.sql("CREATE ROLE READER", "R")
-    target = {"name": None, "accountRole": "READER", "onAccountObject": {"objectType": "DATABASE", "objectName": "D"}}
+    target: Manifest = {
+        "name": None,
+        "accountRole": "READER",
+        "onAccountObject": {"objectType": "DATABASE", "objectName": "D"},
+    }
     apply(estate, manifest("GrantPrivilegesToAccountRole", **target, privileges=["USAGE", "MONITOR"]), manifest("Task"))
     changed = [
         manifest("GrantPrivilegesToAccountRole", **target, privileges=["USAGE"]),

@@ -59,7 +59,7 @@ def _credits(size: Any) -> float | None:
 
 def _credit_ratio(old: Any, new: Any) -> str:
     before, after = _credits(old), _credits(new)
-    return f"which uses {after / before:g} times the credits per hour" if before and after else ""
+    return f"which uses {after / before:g} times the credits" if before and after else ""
 
 
 def _refresh_rate(lag: Any) -> float:

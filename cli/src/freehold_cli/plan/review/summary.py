@@ -91,8 +91,13 @@ class Review:
         risks += (text for risk, text in _HEADLINES.items() if self.risky(risk))
         counts = Counter(each.action for each in self.plan.entries)
         changes = [f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change]
-        parts = [", ".join(filter(None, risks)), ", ".join(changes) or "no changes"]
-        if self.denied:
+        parts = [", ".join(filter(None, risks)), ", ".join(changes)]
+        partly = sum(bool(each.statements) for each in self.denied)
+        if not (changes or partly):
+            parts.append("no changes")
+        if partly:
+            parts.append(f"{len(self.denied)} denied, with {partly} still applied in part")
+        elif self.denied:
             parts.append(f"{len(self.denied)} denied")
         if self.unknowns:
             parts.append("some effects are not known")

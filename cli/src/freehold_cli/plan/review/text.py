@@ -63,10 +63,11 @@ def _print_entries(review: Review, entries: Sequence[PlanEntry]) -> int:
     count = 0
     for entry in entries:
         symbol, style = _ACTION_SYMBOLS[entry.action]
+        sent = "still sent: " if entry.action is PlanAction.DENY else ""
         lines = [
             Text(f"{symbol} {entry.title}", "red" if review.is_destructive(entry) else style),
             *(Text(f"    {escape_unprintable(each)}") for each in entry.details),
-            *(Text(f"    {format_statement(each, indent=' ' * 8)}", "bold") for each in entry.statements),
+            *(Text(f"    {sent}{format_statement(each, indent=' ' * 8)}", "bold") for each in entry.statements),
             *(Text(f"    {escape_unprintable(each)}", "bold") for each in entry.manifest_lines),
         ]
         console.out.print(text := Text("\n").join(lines))

@@ -1,7 +1,7 @@
 """The names of other objects in the cells of a row, after the renames and drops of a dry run.
 
 Snowflake refers to objects by ID, so it prints their new names. It never rewrites SQL text, the defaults of a user,
-or the warehouse that runs a task, alert or dynamic table.
+or the warehouse that runs an alert or a dynamic table.
 """
 
 from __future__ import annotations
@@ -40,7 +40,7 @@ def with_current_names(changes: Changes, row: Row, object_class: str = "") -> Ro
     if not changes.names:
         return row
     cells = {column: _rename_cell(changes, row, column) for column in row} if changes.renamed else dict(row)
-    if object_class in ("TASK", "ALERT", "TABLE") and "warehouse" in row:
+    if object_class in ("ALERT", "TABLE") and "warehouse" in row:
         cells["warehouse"] = row["warehouse"]
     own = ("catalog_name" if "catalog_name" in row else "database_name", "schema_name", "name")
     for columns in (*_NAME_COLUMNS, own):

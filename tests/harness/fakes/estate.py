@@ -18,7 +18,7 @@ from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.plan import session
 from freehold_cli.plan.cluster import PlanApi
-from freehold_cli.plan.output import PlanEntry
+from freehold_cli.plan.output import Plan, PlanEntry
 from freehold_cli.plan.session import PlanRequest
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
@@ -28,8 +28,12 @@ _MAX_ROUNDS = 12
 
 async def plan_entries(kube: KubeClient, manifests: Sequence[Mapping[str, Any]], **options: Any) -> list[PlanEntry]:
     """Return the Snowflake entries of `freehold plan`. `options` are the fields of `PlanRequest`."""
+    return list((await _plan(kube, manifests, **options)).entries)
+
+
+async def _plan(kube: KubeClient, manifests: Sequence[Mapping[str, Any]], **options: Any) -> Plan:
     request = PlanRequest(manifests, options.pop("policy", LoginPolicy(SNOWFLAKE_HOSTS)), **options)
-    return list((await session.plan_snowflake(PlanApi(kube), request)).entries)
+    return await session.plan_snowflake(PlanApi(kube), request)
 
 
 class _AfterWrite(CrashPoint):
@@ -107,6 +111,10 @@ class Estate(ReconcilerRig):
 
     async def plan(self, specs: Mapping[Key, Mapping[str, Any]], *, prune: bool = False) -> list[PlanEntry]:
         """Return the entries of `freehold plan` for these manifests."""
+        return list((await self.whole_plan(specs, prune=prune)).entries)
+
+    async def whole_plan(self, specs: Mapping[Key, Mapping[str, Any]], **options: Any) -> Plan:
+        """Return the result of `freehold plan` for these manifests. `options` are the fields of `PlanRequest`."""
         manifests = [
             {"kind": key.kind, "metadata": {"name": key.name, "namespace": "n"}, "spec": deepcopy(dict(spec))}
             for key, spec in specs.items()
@@ -115,7 +123,7 @@ class Estate(ReconcilerRig):
             patch.setattr(session, "SnowflakeClient", lambda *_, **__: self.client())
             patch.setenv("SNOWFLAKE_USER", "READER")
             patch.setenv("SNOWFLAKE_PASSWORD", "password")
-            return await plan_entries(self.kube, manifests, prune=prune)
+            return await _plan(self.kube, manifests, **options)
 
     def _has_conditions(self, key: Key) -> bool:
         return "conditions" in self.stored(key).get("status", {})

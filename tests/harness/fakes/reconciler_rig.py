@@ -27,6 +27,7 @@ from freehold_controllers.snowflake import current_claims
 from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_devstack.snowflake.catalog.store import Catalog
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.statements.functions import FUNCTIONS
@@ -105,6 +106,11 @@ class ReconcilerRig:
     def sql(self, statement: str, role: str = "ACCOUNTADMIN") -> list[Mapping[str, Any]]:
         """Run a statement outside of Freehold."""
         return list(self._engine.run_as(statement, role=role).records())
+
+    @property
+    def catalog(self) -> Catalog:
+        """The emulator's objects and grants in Freehold's account."""
+        return next(iter(self._engine.accounts.values())).catalog
 
     async def connect(self) -> SqlConnection:
         connection = DirectConnection(self._engine, self.role)

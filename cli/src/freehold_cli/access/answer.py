@@ -9,13 +9,13 @@ from typing import Any
 
 from freehold.base.identifiers import qualified_as_needed
 from freehold.kube.errors import Forbidden
+from freehold.snowflake.access.coverage import Coverage
+from freehold.snowflake.access.held import PUBLIC, HeldGrant, Principal
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli import console
+from freehold_cli.access.hierarchy import Reach, Readers, read_reach, read_readers
 from freehold_cli.access.tree import Label, Node
 from freehold_cli.importers.access.account import AccountGrants
-from freehold_cli.importers.access.coverage import Coverage
-from freehold_cli.importers.access.graph import Reach, Readers, read_reach, read_readers
-from freehold_cli.importers.access.held import PUBLIC, HeldGrant, Principal
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.inventory import Inventory
 from freehold_cli.importers.reader import Progress
@@ -64,7 +64,7 @@ async def for_principal(login: Login, name: tuple[str, ...], *, is_user: bool, e
     with show_progress() as progress:
         reach = await read_reach(account := _account(login, progress), subject)
     _require_visible(login, account, f"grants to {subject}", str(subject))
-    sources, grants = await _read_sources(login), _sorted(each for held in reach.grants.values() for each in held)
+    sources, grants = await _read_sources(login), _sorted(reach.graph.grants)
     document = {
         "subject": subject.to_json(),
         "roles": [sources.to_json(each) for each in grants if each.granted_role],
@@ -97,7 +97,7 @@ async def for_table(login: Login, name: tuple[str, ...], *, expand: bool) -> Ans
             for each in principals
             if (missing := readers.missing_containers(each))
         ],
-        "roles": [sources.to_json(each) for role in principals for each in _sorted(readers.edges.get(role, ()))],
+        "roles": [sources.to_json(each) for role in principals for each in _sorted(readers.members_of(role))],
         "privileges": [sources.to_json(each) for each in _sorted((*readers.direct, *readers.container_grants))],
         "incomplete": account.reader.problems,
     }
@@ -105,7 +105,8 @@ async def for_table(login: Login, name: tuple[str, ...], *, expand: bool) -> Ans
 
 
 def _account(login: Login, progress: Progress) -> AccountGrants:
-    return AccountGrants(GrantReader(login.reader), Inventory(login.reader, progress), progress)
+    listing = GrantReader(login.reader.query, login.reader.session.role)
+    return AccountGrants(listing, Inventory(login.reader, progress), progress)
 
 
 def _require_visible(login: Login, account: AccountGrants, listing: str, subject: str) -> None:
@@ -141,7 +142,7 @@ def _reach_tree(reach: Reach, sources: _Sources, *, expand: bool) -> Node:
     queue, seen = deque([(reach.subject, root)]), {reach.subject}
     while queue:
         grantee, node = queue.popleft()
-        grants = _sorted(reach.grants[grantee])
+        grants = _sorted(reach.graph.grants_to(grantee))
         built_in = [each for each in grants if each.built_in] if grantee == PUBLIC and not expand else []
         if len(built_in) > _MAX_LISTED_OBJECTS:
             node.add((f"{len(built_in):,} grants", ""), sources.label(built_in[0]))
@@ -172,7 +173,7 @@ def _privilege_labels(grants: Iterable[HeldGrant], reach: Reach, sources: _Sourc
         grant = target.grant
         is_counted = grant.parts[1:] and not (expand or grant.future)
         group = target._replace(grant=grant._replace(parts=grant.parts[:-1], arguments=None)) if is_counted else target
-        similar[group, ", ".join(privileges), remarks].append(f"{target.object_type} {target.object_name}".rstrip())
+        similar[group, ", ".join(privileges), remarks].append(target.securable)
     for (group, listed, remarks), names in similar.items():
         option = " with grant option" if group.grant_option else ""
         if len(names) > _MAX_LISTED_OBJECTS:
@@ -187,7 +188,7 @@ def _readers_tree(readers: Readers, sources: _Sources, *, expand: bool) -> Node:
     queue, seen = deque((each, root) for each in _sorted(readers.direct)), set[Principal]()
     while queue:
         held, parent = queue.popleft()
-        grantee, members = held.grantee, _sorted(readers.edges.get(held.grantee, ()))
+        grantee, members = held.grantee, _sorted(readers.members_of(held.grantee))
         name = f"{grantee} (every user and role)" if grantee == PUBLIC else str(grantee)
         node = parent.add(
             (name if held.granted_role else f"{held.grant.privilege} to {name}", "bold" if grantee.is_role else ""),

@@ -6,14 +6,14 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 
 from freehold.claims.model import Claim
+from freehold.snowflake.access.coverage import Coverage
+from freehold.snowflake.access.held import IMPORTED_PRIVILEGES, OWNERSHIP, PUBLIC, HeldGrant, Principal
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from freehold_cli.importers.access.account import AccountGrants
-from freehold_cli.importers.access.coverage import Coverage
 from freehold_cli.importers.access.folding import Objects
-from freehold_cli.importers.access.held import IMPORTED_PRIVILEGES, OWNERSHIP, PUBLIC, HeldGrant, Principal
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.access.resources import (
     GRANT_KINDS,
@@ -76,7 +76,7 @@ async def read_access(
     """
     if not any(map(selection.has_kind, GRANT_KINDS)):
         return ImportResult()
-    account = AccountGrants(listing := GrantReader(reader), inventory, progress)
+    account = AccountGrants(listing := GrantReader(reader.query, reader.session.role), inventory, progress)
     grantees = await account.grantees(selection)
     grants = await account.read(grantees)
     objects, hidden = Objects(), []

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from freehold.snowflake.access.coverage import Coverage
+from freehold.snowflake.access.held import HeldGrant, Principal
 from freehold_cli.importers.access.account import AccountGrants
-from freehold_cli.importers.access.coverage import Coverage
-from freehold_cli.importers.access.held import HeldGrant, Principal
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.access.resources import GRANT_KINDS
 from freehold_cli.importers.account.bindings import BindingImporter
@@ -48,7 +48,8 @@ async def find_unmanaged(scope: ImportScope) -> Unmanaged:
     objects = [*await ObjectImporter(scope, details).unclaimed(), *await objects_without_kind(scope)]
     attached = await BindingImporter(scope, details, reserved=()).read()
     unread = {*attached.not_visible, *(f"{each.source}: {each.reason}" for each in attached.failures)}
-    account = AccountGrants(GrantReader(scope.reader), scope.inventory, scope.progress)
+    listing = GrantReader(scope.reader.query, scope.reader.session.role)
+    account = AccountGrants(listing, scope.inventory, scope.progress)
     grants = await _unmanaged_grants(scope, account) if any(map(scope.selection.has_kind, GRANT_KINDS)) else []
     return Unmanaged(
         sorted(objects, key=lambda each: (each[1].parts, each[0], each[1].name.arguments or ())),

@@ -9,8 +9,8 @@ import typer
 
 from freehold.base.identifiers import qualified_as_needed, with_arguments
 from freehold.base.text import pluralize
+from freehold.snowflake.access.held import HeldGrant
 from freehold_cli import console
-from freehold_cli.importers.access.held import HeldGrant
 from freehold_cli.importers.inventory import ListedObject
 from freehold_cli.importers.result import ImportedResource
 from freehold_cli.importers.selection import Selection

@@ -37,6 +37,7 @@ from freehold_cli.login.registry import open_registry
 from freehold_cli.login.session import rate_limits
 from freehold_cli.manifests import apply_manifest, manifest_key
 from freehold_cli.plan import postgres
+from freehold_cli.plan.access.section import plan_access
 from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.logins import ConnectionLogins, ManifestLogins, PlanConnector, verify
 from freehold_cli.plan.manifests import UNPREDICTABLE, is_encrypted, overlay_secrets, plan_spec_change
@@ -140,8 +141,10 @@ class _Session:
             }
             self.entries += _with_delays(await plan.plan(manifests, keys, denied), capped, now)
         self.unknowns += self._find_unknown_deletions(removed)
+        with console.err.status("comparing access"):
+            access, unknowns = await plan_access(self.snowflake, run, self.entries)
         self.entries += (entry for each in removed if each.kind not in KINDS for entry in _plan_custom_deletion(each))
-        return Plan(self.entries, self.warnings, [*self.unknowns, *plan.unknowns])
+        return Plan(self.entries, self.warnings, [*self.unknowns, *plan.unknowns, *unknowns], access)
 
     async def _assume(self, plan: SnowflakePlan) -> None:
         if self.request.base is not None:

@@ -169,7 +169,7 @@ async def test_no_manifest_chooses_where_the_credential_is_sent(
     estate: Estate, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     client, used = estate.client(), list[ConnectionSettings]()
-    open_session = type(client)._open_session  # noqa: SLF001
+    open_session = type(client)._open_session
 
     async def record(self: Any, settings: ConnectionSettings) -> Any:
         used.append(settings)

@@ -178,7 +178,7 @@ def test_prune_drops_objects_without_manifest(cluster: CliCluster, account: Memo
     entries, code = plan(cluster, tmp_path, manifest("x"), options=("--prune",))
     assert [(each["name"], each["action"]) for each in entries] == [("x", "create"), ("w", "drop")]
     assert (entries[1]["statements"], code) == (['DROP WAREHOUSE "W"'], 2)
-    assert not [verb for verb, _ in account.sent]
+    assert [verb for verb, _ in account.sent] == ['SHOW GRANTS ON WAREHOUSE "W"']
 
 
 @pytest.mark.usefixtures("account")

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from freehold.base.identity import Name
+from freehold.snowflake.access.held import HeldGrant, Principal, merge, with_imported_privileges
 from freehold.snowflake.kinds.grants import access_entries
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.registry import KINDS
@@ -14,8 +15,7 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.importers.access.folding import Objects
-from freehold_cli.importers.access.held import IMPORTED_PRIVILEGES, HeldGrant, Principal
-from freehold_cli.importers.access.listing import GrantReader, merge
+from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database, kind_of
 from freehold_cli.importers.reader import Progress
 from freehold_cli.importers.selection import Selection
@@ -30,23 +30,6 @@ def is_shared_database(row: Row) -> bool:
     return row.get("name") == "SNOWFLAKE" or (
         bool(row.get("origin")) and row.get("kind") in (None, "IMPORTED DATABASE")
     )
-
-
-def with_imported_privileges(grants: Iterable[HeldGrant], shared: Collection[str]) -> list[HeldGrant]:
-    """Correct the grants on shared databases. SHOW GRANTS lists IMPORTED PRIVILEGES as USAGE and as what it implies."""
-
-    def correct(held: HeldGrant) -> HeldGrant:
-        grant = held.grant
-        if grant.type == "DATABASE" and grant.privilege == "USAGE" and not held.built_in:
-            return held._replace(grant=grant._replace(privilege=IMPORTED_PRIVILEGES))
-        return held._replace(built_in=True) if grant.parts[1:] and not grant.is_membership else held
-
-    def is_implied_role(held: HeldGrant) -> bool:
-        return held.grant.type == "DATABASE ROLE" and (held.grantee, held.grant.parts[:1]) in imported
-
-    corrected = [correct(each) if each.grant.parts and each.grant.parts[0] in shared else each for each in grants]
-    imported = {(each.grantee, each.grant.parts) for each in corrected if each.grant.privilege == IMPORTED_PRIVILEGES}
-    return [each._replace(built_in=True) if is_implied_role(each) else each for each in corrected]
 
 
 @dataclass(frozen=True)

@@ -5,24 +5,32 @@ Source: "SHOW GRANTS" in the Snowflake SQL reference.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed
 from freehold.base.sql import Sql
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
+from freehold.snowflake.access.graph import describe_container
+from freehold.snowflake.access.held import (
+    HeldGrant,
+    Principal,
+    merge,
+    parse_future_holder,
+    parse_held,
+    parse_holder,
+    parse_member,
+)
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, STATEMENT_TIMED_OUT, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import show_grants_of, show_grants_on, show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grant, parse_future_row
 from freehold.snowflake.model.observation import Row
-from freehold_cli.importers.access.held import HeldGrant, Principal, parse_held, parse_holder, parse_member
 from freehold_cli.importers.inventory import is_rejection
-from freehold_cli.importers.reader import AccountReader
 
 
 class GrantReader:
-    """Reads grants. A listing that is cut or rejected is recorded, and the rows that were read are still returned.
+    """Reads grants. A listing that is cut, rejected or too slow is recorded. The rows that were read are returned.
 
     All methods raise SnowflakeError if the login fails or Snowflake is unavailable.
 
@@ -33,8 +41,9 @@ class GrantReader:
         incomplete: The grantees and roles that any of these listings is about.
     """
 
-    def __init__(self, reader: AccountReader) -> None:
-        self._reader = reader
+    def __init__(self, query: Callable[[Sql], Awaitable[Sequence[Row]]], role: str) -> None:
+        """`query` sends a statement with the `role`."""
+        self._query, self._role = query, role
         self.hidden: set[str] = set()
         self.failed: dict[str, str] = {}
         self.cut: set[Principal] = set()
@@ -43,44 +52,51 @@ class GrantReader:
     @property
     def problems(self) -> list[str]:
         """One sorted sentence for each incomplete listing."""
-        reasons = {**dict.fromkeys(self.hidden, f"role {self._reader.session.role} cannot see them"), **self.failed}
+        reasons = {**dict.fromkeys(self.hidden, f"role {self._role} cannot see them"), **self.failed}
         return [f"{subject}: {reason}" for subject, reason in sorted(reasons.items())]
 
-    async def grants_to(self, grantee: Principal) -> list[HeldGrant]:
-        """Return the privileges, roles and future grants of a grantee."""
-        rows = await self._read(show_grants_to(grantee.part), f"grants to {grantee}", grantee)
+    async def grants_to(self, grantee: Principal, *, futures: bool = True) -> list[HeldGrant]:
+        """Return the privileges and roles of a grantee. Its future grants need a second statement."""
+        rows = await self.read(show_grants_to(grantee.part), f"grants to {grantee}", grantee)
         if len(rows or ()) == SHOW_ROW_LIMIT:
             self.cut.add(grantee)
-        if rows is not None and grantee.is_role:
+        if rows is not None and grantee.is_role and futures:
             query = show_grants_to(grantee.part, future=True)
-            rows = (*rows, *(await self._read(query, f"future grants to {grantee}", grantee) or ()))
+            rows = (*rows, *(await self.read(query, f"future grants to {grantee}", grantee) or ()))
         return merge(parse_held(grantee, row) for row in rows or ())
 
     async def members_of(self, role: Principal) -> list[HeldGrant]:
         """Return the grants of a role to users, roles and shares."""
-        rows = await self._read(show_grants_of(role.part), f"members of {role}", role)
-        return merge(parse_member(role, row) for row in await with_exact_users(rows or (), self._reader.query))
+        rows = await self.read(show_grants_of(role.part), f"members of {role}", role)
+        return merge(parse_member(role, row) for row in await with_exact_users(rows or (), self._query))
 
     async def grants_on(self, securable: Grant) -> list[HeldGrant]:
         """Return the grants to all grantees on the object of a grant."""
-        subject = f"grants on {securable.type} {qualified_as_needed(securable.parts)}"
-        rows = await self._read(show_grants_on(securable.securable), subject)
-        return merge(parse_holder(securable, row) for row in await with_exact_users(rows or (), self._reader.query))
+        subject = f"grants on {securable.type} {qualified_as_needed(securable.parts)}".rstrip()
+        rows = await self.read(show_grants_on(securable.securable), subject)
+        return merge(parse_holder(securable, row) for row in await with_exact_users(rows or (), self._query))
+
+    async def future_grants_in(self, container: tuple[str, ...]) -> list[HeldGrant]:
+        """Return the future grants of all roles in a database or schema."""
+        query = show_grants_on(Grant("", "TABLE", container, future=True).securable)
+        rows = await self.read(query, f"future grants in {describe_container(container)}")
+        return [held for row in rows or () if (held := parse_future_holder(container, row))]
 
     async def future_types_in(self, schema: tuple[str, ...]) -> set[str] | None:
         """Return the types on which any role has a future grant in a schema, or None if they are not known."""
         query = sql.sql("SHOW FUTURE GRANTS IN SCHEMA {name}", name=sql.identifier(*schema))
-        rows = await self._read(query, f"future grants in SCHEMA {qualified_as_needed(schema)}")
+        rows = await self.read(query, f"future grants in SCHEMA {qualified_as_needed(schema)}")
         grants = [parse_future_row(row) for row in rows or ()]
         is_complete = rows is not None and len(rows) != SHOW_ROW_LIMIT and all(grants)
         return {each.type for each in grants if each} if is_complete else None
 
-    async def _read(self, query: Sql, subject: str, principal: Principal | None = None) -> Sequence[Row] | None:
+    async def read(self, query: Sql, subject: str, principal: Principal | None = None) -> Sequence[Row] | None:
+        """Return the rows of any listing, or None if it fails. `subject` is its phrase."""
         rows = None
         try:
-            rows = await self._reader.query(query)
+            rows = await self._query(query)
         except SnowflakeError as error:
-            if not is_rejection(error):
+            if not (is_rejection(error) or error.number == STATEMENT_TIMED_OUT):
                 raise
             if error.number in NOT_VISIBLE_NUMBERS:
                 self.hidden.add(subject)
@@ -91,15 +107,3 @@ class GrantReader:
         if principal and (rows is None or subject in self.failed):
             self.incomplete.add(principal)
         return rows
-
-
-def merge(grants: Iterable[HeldGrant]) -> list[HeldGrant]:
-    """Return each grant once. Snowflake lists it once for each grantor, and any of them may give the grant option."""
-    merged: dict[tuple[Principal, Grant], HeldGrant] = {}
-    for each in grants:
-        key = each.grantee, each.grant.canonical
-        first = merged.setdefault(key, each)
-        if first is not each:
-            grant_option, built_in = first.grant_option or each.grant_option, first.built_in or each.built_in
-            merged[key] = first._replace(grant_option=grant_option, built_in=built_in)
-    return list(merged.values())

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
 
+from freehold.snowflake.access.held import OWNERSHIP, HeldGrant, Principal
 from freehold.snowflake.kinds.grants.access_entries import Entry
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant
 from freehold.snowflake.kinds.grants.role_access import LIST_BY_TYPE, MAX_ENTRIES, ROLE_ACCESS, imported_spec
@@ -15,7 +16,6 @@ from freehold.snowflake.model.capabilities import FoundGrant, spec_name
 from freehold.snowflake.sql.privileges import single_privilege_error
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.importers.access.folding import Objects, fold
-from freehold_cli.importers.access.held import OWNERSHIP, HeldGrant, Principal
 from freehold_cli.importers.result import ImportedResource, role_group
 
 _PRIVILEGE = re.compile(r"[A-Z][A-Z0-9 ._]*")

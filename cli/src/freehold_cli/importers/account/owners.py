@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from freehold_cli.importers.access.held import PUBLIC, Principal
+from freehold.snowflake.access.held import PUBLIC, Principal
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.reader import AccountReader, Progress
 from freehold_cli.importers.result import ImportResult
@@ -31,7 +31,7 @@ async def find_missing_roles(
     The hierarchy below the user is read only until all roles are found. Raises as `GrantReader` does.
     """
     used = {Principal.role((role,)) for each in result.resources if (role := each.spec.get("useRole"))}
-    subject, grants = Principal("USER", (user,)), GrantReader(reader)
+    subject, grants = Principal("USER", (user,)), GrantReader(reader.query, reader.session.role)
     found, latest = {subject, PUBLIC}, {subject, PUBLIC}
     while latest and not used <= found:
         listings = await progress.map("Checking owners", grants.grants_to, sorted(latest))

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 
 from freehold.base.identifiers import qualified_as_needed, with_arguments
 from freehold.base.identity import Binding, Identity, Name
+from freehold.snowflake.access.held import Principal
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
-from freehold_cli.importers.access.held import Principal
 from freehold_cli.importers.account.claimed import Claimed
 from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold_cli.importers.reader import AccountReader, Progress

@@ -10,12 +10,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from freehold.base.identity import Name
+from freehold.snowflake.access.held import HeldGrant, Principal
 from freehold.snowflake.kinds.grants.access_entries import Entry, Inventory, Parts, expand
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.grants.role_access import MAX_ENTRIES, RoleAccessSpec, entries_of
 from freehold.snowflake.planner.grants.reports import shut_out
 from freehold_cli.importers.access.folding import Objects, fold
-from freehold_cli.importers.access.held import HeldGrant, Principal
 from freehold_cli.importers.access.resources import role_resources
 
 ROLE = ("R",)

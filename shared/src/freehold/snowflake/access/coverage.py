@@ -9,11 +9,11 @@ from contextlib import suppress
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Name
 from freehold.claims.model import Claim, ClaimSpec, Holder
+from freehold.snowflake.access.held import OWNERSHIP, HeldGrant
 from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector, parse_entry
 from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.planner.grants.rule import parse_rule, selectors_on
 from freehold.snowflake.sql import bindings
-from freehold_cli.importers.access.held import OWNERSHIP, HeldGrant
 
 
 class Coverage:

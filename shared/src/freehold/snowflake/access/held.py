@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import NamedTuple
 
@@ -13,6 +14,7 @@ from freehold.snowflake.kinds.grants.access_grants import (
     TYPE_BY_SHOWN,
     Grant,
     Grantee,
+    parse_future_row,
     parse_grantee,
     parse_inherited_row,
     parse_row,
@@ -22,12 +24,11 @@ from freehold.snowflake.sql.bindings import INHERITED
 
 OWNERSHIP = "OWNERSHIP"
 IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
-
-_SYSTEM_DATABASE = "SNOWFLAKE"
+SYSTEM_DATABASE = "SNOWFLAKE"
 
 
 class Principal(Grantee):
-    """A grantee as the CLI prints it."""
+    """A grantee as the CLI prints it. The type ACCOUNT is a consumer of shares, and has USAGE on them."""
 
     __slots__ = ()
 
@@ -69,8 +70,10 @@ class HeldGrant(NamedTuple):
 
     @property
     def granted_role(self) -> Principal | None:
-        """The role that the grantee inherits from, or None for a privilege."""
-        return Principal(self.grant.type, self.grant.parts) if self.recognized and self.grant.is_membership else None
+        """The role that the grantee inherits from, or the share of a consumer. None for a privilege."""
+        if self.recognized and (self.grant.is_membership or self.grantee.type == "ACCOUNT"):
+            return Principal(self.grant.type, self.grant.parts)
+        return None
 
     @property
     def object_type(self) -> str:
@@ -86,6 +89,11 @@ class HeldGrant(NamedTuple):
         if not self.recognized:
             return self.grant.parts[0]
         return with_arguments(qualified_as_needed(self.grant.parts), self.grant.arguments)
+
+    @property
+    def securable(self) -> str:
+        """The text that follows ON."""
+        return f"{self.object_type} {self.object_name}".rstrip()
 
     @property
     def plain_privilege(self) -> str:
@@ -113,8 +121,7 @@ class HeldGrant(NamedTuple):
         }
 
     def __str__(self) -> str:
-        securable = f"{self.object_type} {self.object_name}".rstrip()
-        granted = securable if self.granted_role else f"{self.grant.privilege} ON {securable}"
+        granted = self.securable if self.granted_role else f"{self.grant.privilege} ON {self.securable}"
         return f"{granted} TO {self.grantee}"
 
 
@@ -125,12 +132,12 @@ def parse_held(grantee: Principal, row: Row) -> HeldGrant:
     grant = parse_row(row)
     if grantee.type == "USER" and row.get("role"):
         grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))
-    if grantee.type == "ROLE" and grant == Grant("USAGE", "DATABASE", (_SYSTEM_DATABASE,)):
+    if grantee.type == "ROLE" and grant == Grant("USAGE", "DATABASE", (SYSTEM_DATABASE,)):
         # This grant never has a grantor, and can be revoked.
-        return HeldGrant(grantee, Grant(IMPORTED_PRIVILEGES, "DATABASE", (_SYSTEM_DATABASE,)))
+        return HeldGrant(grantee, Grant(IMPORTED_PRIVILEGES, "DATABASE", (SYSTEM_DATABASE,)))
     if grant is None and shown_type == "DATABASE ROLE" and name and row.get("granted_by") == "":
         # The roles that Snowflake grants to PUBLIC are listed without their database.
-        grant = Grant(privilege, shown_type, (_SYSTEM_DATABASE, name))
+        grant = Grant(privilege, shown_type, (SYSTEM_DATABASE, name))
     return _held(grantee, grant or Grant(privilege, shown_type, (name,)), row, recognized=bool(grant))
 
 
@@ -142,6 +149,12 @@ def parse_holder(securable: Grant, row: Row) -> HeldGrant:
     # ON TABLE also accepts a view, and the row then has the actual type.
     object_type = TYPE_BY_SHOWN.get(normalize_type(row.get("granted_on")), securable.type)
     return _held(grantee, securable._replace(privilege=privilege, type=object_type), row)
+
+
+def parse_future_holder(container: tuple[str, ...], row: Row) -> HeldGrant | None:
+    """Parse a row of SHOW FUTURE GRANTS IN. Return None if it is not recognized."""
+    grant = parse_future_row(row)
+    return _held(_parse_grantee(container, {**row, "granted_to": row.get("grant_to")}), grant, row) if grant else None
 
 
 def parse_member(role: Principal, row: Row) -> HeldGrant:
@@ -171,3 +184,32 @@ def _held(grantee: Principal, grant: Grant, row: Row, *, recognized: bool = True
         unquote(str(grantor)) if grantor else "",
         created_on if isinstance(created_on, datetime) else None,
     )
+
+
+def merge(grants: Iterable[HeldGrant]) -> list[HeldGrant]:
+    """Return each grant once. Snowflake lists it once for each grantor, and any of them may give the grant option."""
+    merged: dict[tuple[Principal, Grant], HeldGrant] = {}
+    for each in grants:
+        key = each.grantee, each.grant.canonical
+        first = merged.setdefault(key, each)
+        if first is not each:
+            grant_option, built_in = first.grant_option or each.grant_option, first.built_in or each.built_in
+            merged[key] = first._replace(grant_option=grant_option, built_in=built_in)
+    return list(merged.values())
+
+
+def with_imported_privileges(grants: Iterable[HeldGrant], shared: Collection[str]) -> list[HeldGrant]:
+    """Correct the grants on shared databases. SHOW GRANTS lists IMPORTED PRIVILEGES as USAGE and as what it implies."""
+
+    def correct(held: HeldGrant) -> HeldGrant:
+        grant = held.grant
+        if grant.type == "DATABASE" and grant.privilege == "USAGE" and not held.built_in:
+            return held._replace(grant=grant._replace(privilege=IMPORTED_PRIVILEGES))
+        return held._replace(built_in=True) if grant.parts[1:] and not grant.is_membership else held
+
+    def is_implied_role(held: HeldGrant) -> bool:
+        return held.grant.type == "DATABASE ROLE" and (held.grantee, held.grant.parts[:1]) in imported
+
+    corrected = [correct(each) if each.grant.parts and each.grant.parts[0] in shared else each for each in grants]
+    imported = {(each.grantee, each.grant.parts) for each in corrected if each.grant.privilege == IMPORTED_PRIVILEGES}
+    return [each._replace(built_in=True) if is_implied_role(each) else each for each in corrected]

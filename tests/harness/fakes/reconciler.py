@@ -240,6 +240,9 @@ class MemorySnowflake(SnowflakeClient):
         return StatementResult((), "query")
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
+        if query.text.startswith("SHOW GRANTS TO ROLE "):
+            types = ("DATABASE", "USER", "WAREHOUSE")
+            return tuple({"privilege": f"CREATE {each}", "granted_on": "ACCOUNT", "name": "A"} for each in types)
         return (await self.execute(settings, query, tag)).rows
 
     async def observe(

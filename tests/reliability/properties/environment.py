@@ -13,6 +13,7 @@ from typing import Any
 from unittest.mock import patch
 
 from freehold.base.clock import monotonic
+from freehold.base.identifiers import split
 from freehold.base.sql import Sql, keywords
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, SECRETS, Key, Object
@@ -35,6 +36,7 @@ from freehold_cli.plan import session
 from freehold_cli.plan.output import PlanEntry
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from freehold_controllers.snowflake.dry_run.names import list_names
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.catalog.store import Catalog
 from freehold_devstack.snowflake.engine.engine import Engine
@@ -209,6 +211,7 @@ class PropertyEnvironment:
         with (
             patch.object(session, "SnowflakeClient", lambda *_, **__: client),
             patch.dict(os.environ, SNOWFLAKE_USER="U", SNOWFLAKE_TOKEN="token"),
+            patch("freehold_controllers.snowflake.dry_run.names.list_names", _list_with_provided),
             redirect_stderr(io.StringIO()),
         ):
             entries = await plan_entries(
@@ -260,6 +263,16 @@ class PropertyEnvironment:
         return await self._deps.snowflake.observe(
             SETTINGS, kind, target, "deep", tag, details=[each.name for each in kind.queries]
         )
+
+
+async def _list_with_provided(
+    observer: Observer, object_type: str, container: tuple[str, ...]
+) -> frozenset[str] | None:
+    """Add the objects in the seed's `provided`, which exist in the emulator although its SHOW omits them."""
+    listed = await list_names(observer, object_type, container)
+    of_type = (names for kind, names in prerequisites.ACCOUNTS[0].provided.items() if kind.endswith(object_type))
+    provided = (split(each) for names in of_type for each in names)
+    return None if listed is None else listed.union(each[-1] for each in provided if each[:-1] == container)
 
 
 def _first_problem(conditions: Mapping[str, Mapping[str, str]]) -> str:

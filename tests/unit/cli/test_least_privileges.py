@@ -85,6 +85,21 @@ async def test_each_absence_option_has_documented_limitations(absence: AbsencePr
     }[absence]
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("absence", AbsenceProof)
+async def test_plan_of_all_samples_in_a_new_account_denies_nothing(
+    absence: AbsenceProof, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rig = account(absence)
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: rig.client())
+    monkeypatch.setenv("SNOWFLAKE_USER", "READER")
+    monkeypatch.setenv("SNOWFLAKE_PASSWORD", "pw")
+    manifests = [{**each, "metadata": {**each["metadata"], "namespace": "n"}} for each in SAMPLES]
+    entries = await plan_entries(rig.kube, manifests)
+    assert {each.resource.kind: each.reason for each in entries if not each.action.is_change} == {}
+    assert len(entries) == len(SAMPLES)
+
+
 @pytest.fixture
 async def rig(monkeypatch: pytest.MonkeyPatch) -> ReconcilerRig:
     """An account with all samples, for planning. Any write fails the test."""

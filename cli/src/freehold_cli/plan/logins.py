@@ -102,11 +102,15 @@ class ConnectionLogins(LoginResolver):
 
 @dataclass(frozen=True, slots=True)
 class Verification:
-    """The status that a ProviderConfig will get, with a description of its login and any warnings."""
+    """The status that a ProviderConfig will get, with a description of its login and any warnings.
+
+    `assumed_role` is the role of the status if it is only that of the plan's own user, and otherwise empty.
+    """
 
     status: Mapping[str, Any]
     message: str
     notes: Sequence[str] = ()
+    assumed_role: str = ""
 
 
 async def verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Object) -> Verification:
@@ -138,7 +142,8 @@ async def verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Obje
             status["privilegedRoles"] = await find_privileged_roles(query, info.user, status["role"])
         except (HierarchyError, SnowflakeError) as error:
             notes.append(f"the roles that inherit a privileged role are not known: {error}")
-    return Verification(status, f"the ProviderConfig {message}", notes)
+    assumed_role = info.role if _is_overridden(resolver) and not provider.spec.role else ""
+    return Verification(status, f"the ProviderConfig {message}", notes, assumed_role)
 
 
 def _is_overridden(logins: LoginResolver) -> bool:

@@ -40,7 +40,7 @@ from freehold_cli.plan import postgres
 from freehold_cli.plan.access.section import plan_access
 from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.logins import ConnectionLogins, ManifestLogins, PlanConnector, verify
-from freehold_cli.plan.manifests import UNPREDICTABLE, is_encrypted, overlay_secrets, plan_spec_change
+from freehold_cli.plan.manifests import UNPREDICTABLE, is_encrypted, overlay_secrets, plan_spec_change, plan_unread_kind
 from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, Risk, Unknown
 from freehold_cli.plan.secrets import PlanSecrets
 from freehold_cli.plan.snowflake import Manifests, SnowflakePlan
@@ -113,6 +113,7 @@ class _Session:
     warnings: list[str] = field(default_factory=list)
     unknowns: list[Unknown] = field(default_factory=list)
     assumed_configs: set[Key] = field(default_factory=set)
+    assumed_roles: set[tuple[str, str]] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self.declared = {manifest_key(each): each for each in self.request.manifests}
@@ -139,7 +140,7 @@ class _Session:
                 *self.request.rejected,
                 *(each.resource for each in self.entries if each.action is PlanAction.DENY),
             }
-            self.entries += _with_delays(await plan.plan(manifests, keys, denied), capped, now)
+            self.entries += _with_delays(await plan.plan(manifests, keys, denied, self.declared), capped, now)
         self.unknowns += self._find_unknown_deletions(removed)
         with console.err.status("comparing access"):
             access, unknowns = await plan_access(self.snowflake, run, self.entries)
@@ -240,6 +241,7 @@ class _Session:
                 entry = PlanEntry(config.key, "", PlanAction.DENY, reason=str(error))
             else:
                 self.api.store(config, status=verified.status)
+                self.assumed_roles.add((f"{config.namespace}/{config.name}", verified.assumed_role))
                 is_new = self.api.cluster is not None or entry.action is PlanAction.CREATE
                 entry = replace(entry, reason=verified.message if is_new else "", notes=tuple(verified.notes))
         if entry.is_notable:
@@ -273,6 +275,16 @@ class _Session:
 
     # --- The reconciler ---
 
+    async def _runs_scripts(self) -> bool:
+        """Return True if an SQLStatement is new or changed."""
+        for key in (each for each in self.declared if each.kind == SQL_STATEMENT.name):
+            stored = await self.api.find(key)
+            if self.api.cluster is None and key in self.base:
+                stored = apply_manifest(self.base[key], None)
+            if plan_unread_kind(self.declared[key], stored).runs_script:
+                return True
+        return False
+
     async def _start_dry_run(self, logins: LoginResolver) -> tuple[DryRun, PlanSecrets]:
         connector, secrets = PlanConnector(self.configs, logins), self._secrets(self.declared)
         declared = declarations(self.configs.values(), None)
@@ -294,6 +306,7 @@ class _Session:
         guard.logins = logins
         run = DryRun(deps, self.api, guard)
         connector.changes = run.snowflake.changes
+        run.refusals.assumed_roles, run.refusals.runs_scripts = self.assumed_roles, await self._runs_scripts()
         used = {account_key(each) for each in self.configs.values()}
         for each in (each for each in declared if each.account in used):
             if problem := await guard.try_listing(each):

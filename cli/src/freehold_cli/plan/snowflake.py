@@ -22,6 +22,7 @@ from freehold.snowflake.model.references import find_references
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import admit_change
 from freehold_cli.manifests import apply_manifest, error_messages
+from freehold_cli.plan.checks import Findings, NameChecks, with_revocations
 from freehold_cli.plan.cluster import PlanApi, changed_fields, path_of
 from freehold_cli.plan.entries import Reconciled, with_order_notes
 from freehold_cli.plan.manifests import deny
@@ -62,6 +63,8 @@ class SnowflakePlan:
         self._is_listed: dict[Key, bool] = {}
         self._held: Mapping[Key, Collection[str]] = {}
         self._unread: dict[Key, str] = {}
+        self._checks = NameChecks(run)
+        self._hidden: dict[Key, Findings] = {}
 
     async def assume_applied(self, base: Manifests, secrets: PlanSecrets) -> None:
         """Store the base manifests as if they had been applied with these Secrets. This stands in for a cluster."""
@@ -92,10 +95,12 @@ class SnowflakePlan:
                 changed.add(key)
         return changed
 
-    async def plan(self, manifests: Manifests, removed: Collection[Key], denied: Collection[Key]) -> list[PlanEntry]:
+    async def plan(
+        self, manifests: Manifests, removed: Collection[Key], denied: Collection[Key], declared: Manifests
+    ) -> list[PlanEntry]:
         """Apply the manifests, delete the `removed` resources, and return an entry for each one that is reconciled.
 
-        `denied` are the resources whose manifests were rejected before.
+        `denied` are the resources whose manifests were rejected before. `declared` also has the unchanged ones.
         """
         for key in (*manifests, *removed):
             self._stored[key] = await self._api.find(key)
@@ -110,15 +115,18 @@ class SnowflakePlan:
         # A spec that has the new name of another object is only valid once that is renamed.
         await self._scheduler.run([key for key in admitted if _is_renamed(self._stored[key], manifests.get(key))])
         await self._scheduler.run(key for key in admitted if key not in self._scheduler.outcomes)
+        await self._scheduler.run(self._find_referring(removed))
+        await self._skip_hidden()
         # A role finds its undeclared grants only when all rules and objects are as they will stay.
         await self._scheduler.run(roles | {key for key, each in self._scheduler.resources.items() if _revokes(each)})
         if count := len(self._scheduler.unreadable):
             self.unknowns.append(Unknown(f"{count} other resources are affected, which you may not read"))
-        entries = [*self._denied.values(), *map(self._build_entry, self._scheduler.resources)]
+        entries = [*self._denied.values(), *await self._build_checked_entries(declared)]
         entries.sort(key=lambda each: (rank(each.resource.kind, each.resource in removed), each.resource))
         failed = {*denied, *(each.resource for each in entries if each.action is PlanAction.DENY)}
         shown = [each for each in entries if each.resource in self._stored or self._is_affected(each)]
-        return [self._finish(each, manifests.get(each.resource), failed) for each in with_order_notes(shown)]
+        finished = (self._finish(each, declared.get(each.resource), failed) for each in with_order_notes(shown))
+        return [with_revocations(each) for each in finished]
 
     # --- Admission ---
 
@@ -176,6 +184,9 @@ class SnowflakePlan:
 
     async def _reconcile(self, resource: Object, not_before: float) -> Outcome:
         key, outcomes = resource.key, self._scheduler.outcomes
+        if key in self._hidden:
+            await self._mark_ready(resource)
+            return Outcome()
         if key not in outcomes:
             await self._read_ahead(key)
             await self._stand_in_for_unread(key)
@@ -239,8 +250,12 @@ class SnowflakePlan:
         if resource := await self._api.find(key):
             login = await self._deps.connector.login(key, *provider_ref(resource))
             self._unread[key] = login.acting_as(resource.spec.get("useRole")).settings.role or ""
-            self._api.store(resource, status=assumed.ready_status(resource, login.account.name, self._deps.now))
+            await self._mark_ready(resource)
         return Outcome()
+
+    async def _mark_ready(self, resource: Object) -> None:
+        login = await self._deps.connector.login(resource.key, *provider_ref(resource))
+        self._api.store(resource, status=assumed.ready_status(resource, login.account.name, self._deps.now))
 
     def _find_revoking_roles(self, key: Key) -> Iterable[Key]:
         """Yield the roles with `undeclared: Revoke` that the claims of a grant resource name."""
@@ -253,6 +268,57 @@ class SnowflakePlan:
                 resource = caches[role.kind].store.get((role.namespace, role.name))
                 if resource and _revokes(resource):
                     yield role
+
+    # --- Names ---
+
+    def _find_referring(self, removed: Collection[Key]) -> Iterable[Key]:
+        """Yield the resources outside the plan that refer to one that it deletes."""
+        for each in self._checks.find_mentioning({key.name for key in removed}):
+            if each.key not in self._stored and any(key in removed for key in _dependencies(each)):
+                yield each.key
+
+    async def _skip_hidden(self) -> None:
+        """Count the resources as applied that wait for an object which the plan cannot see, and may exist."""
+        while True:
+            known = set(self._hidden)
+            for key, outcome in self._scheduler.outcomes.items():
+                resource = self._scheduler.resources[key]
+                if outcome.blocked and (findings := await self._checks.check(resource, outcome.blocked)).is_hidden:
+                    self._hidden[key] = findings
+            if self._hidden.keys() == known:
+                return
+            await self._scheduler.run(self._hidden.keys() - known)
+
+    async def _build_checked_entries(self, declared: Manifests) -> list[PlanEntry]:
+        """Return the entries of the reconciled resources, and of the others that name a removed object."""
+        mentioning = {each.key: each for each in self._checks.find_mentioning(self._checks.find_removed_names())}
+        resources, entries = {**mentioning, **self._scheduler.resources}, list[PlanEntry]()
+
+        async def add(key: Key) -> None:
+            resource, outcome = resources[key], self._scheduler.outcomes.get(key)
+            entry = PlanEntry(key, "", PlanAction.NONE, before=resource.spec, after=resource.spec)
+            entry = self._build_entry(key) if outcome else entry
+            findings = self._hidden.get(key, Findings())
+            if key not in self._hidden and (key in mentioning or entry.statements or entry.action is PlanAction.DENY):
+                findings = await self._checks.check(resource, outcome.blocked if outcome else None)
+            entry = self._with_unknowns(findings.add_to(entry, declared.get(key)), findings)
+            if outcome or entry.is_notable:
+                entries.append(entry)
+
+        await _for_each(add, [key for key in resources if key not in self._denied])
+        self.unknowns.sort(key=lambda each: each.message)
+        return entries
+
+    def _with_unknowns(self, entry: PlanEntry, findings: Findings) -> PlanEntry:
+        """Record the names of a changed resource that may not exist. If they hide its statements, add its action."""
+        is_edited = entry.before != entry.after
+        if is_edited or entry.statements:
+            risks = frozenset(Risk) if findings.is_hidden else frozenset[Risk]()
+            self.unknowns += (Unknown(f"{entry.resource}: {each}", risks) for each in findings.unknowns)
+        if findings.is_hidden and is_edited and entry.action is PlanAction.NONE:
+            action = PlanAction.CREATE if entry.before is None else PlanAction.ALTER
+            return replace(entry, action=action, reason="its statements depend on an object that the plan cannot see")
+        return entry
 
     # --- Entries ---
 
@@ -291,6 +357,8 @@ class SnowflakePlan:
 
     def _is_affected(self, entry: PlanEntry) -> bool:
         """Return True if a resource that is not part of the plan sends statements, or stops being Ready."""
+        if entry.errors or entry.resource not in self._scheduler.resources:
+            return True
         was_ready = is_current(self._scheduler.resources[entry.resource], SYNCED)
         return bool(entry.statements) or (entry.action is PlanAction.DENY and was_ready)
 
@@ -300,13 +368,13 @@ class SnowflakePlan:
         stored, resource = self._stored.get(key), self._scheduler.resources.get(key)
         is_same = stored and resource and _version(stored) == _version(resource)
         entry = replace(entry, edited=key in self._stored and not is_same)
-        if entry.action is not PlanAction.DENY or resource is None:
+        if entry.action is not PlanAction.DENY or resource is None or entry.errors:
             return entry
         blocked = self._scheduler.outcomes[key].blocked
-        if blocked and blocked.reason is Reason.DEPENDENCY_NOT_READY and "cycle" not in blocked.message:
-            if cause := next((each for each in _dependencies(resource) if each in failed and each != key), None):
-                return replace(entry, reason=_format_denied_dependency(cause))
-        if manifest is None or not entry.reason.startswith(("spec", "invalid spec")):
+        waits = blocked and blocked.reason is Reason.DEPENDENCY_NOT_READY and "cycle" not in blocked.message
+        if waits and (cause := next((e for e in _dependencies(resource) if e in failed and e != key), None)):
+            return replace(entry, reason=_format_denied_dependency(cause))
+        if manifest is None or not (entry.reason.startswith(("spec", "invalid spec")) or " in spec." in entry.reason):
             return entry
         located = deny(manifest, [entry.reason])
         return replace(entry, reason=located.reason, errors=located.errors)

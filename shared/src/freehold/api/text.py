@@ -75,6 +75,7 @@ class Names:
         privilege: The privilege that the role needs on the object, if it is not the usual one for the type.
         arguments: The argument types of a function whose signature Snowflake prescribes.
         preparation: A statement that only the object's owner can run and that may be needed first. `{}` is the name.
+        validated: Snowflake refuses a statement if the object does not exist.
     """
 
     type: str | Callable[[Any], str | None]
@@ -85,6 +86,7 @@ class Names:
     privilege: str | None = None
     arguments: tuple[str, ...] | None = None
     preparation: str | None = None
+    validated: bool = True
 
     def __post_init__(self) -> None:
         if self.verb not in get_args(Verb):

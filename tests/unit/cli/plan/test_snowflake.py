@@ -181,8 +181,10 @@ def test_prune_drops_objects_without_manifest(cluster: CliCluster, account: Memo
     assert [verb for verb, _ in account.sent] == ['SHOW GRANTS ON WAREHOUSE "W"']
 
 
-@pytest.mark.usefixtures("account")
-def test_provider_manifest_overrides_provider_in_cluster(cluster: CliCluster, tmp_path: Path) -> None:
+def test_provider_manifest_overrides_provider_in_cluster(
+    cluster: CliCluster, account: MemorySnowflake, tmp_path: Path
+) -> None:
+    account.content = ({"name": "S"},)
     changed = {"account": "ACME-PROD", "authenticationType": "KeyPair", "role": "R", "allowedRoles": ["S"]}
     login: dict[str, Any] = {"user": "U", "credentials": {"secretRef": {"name": "login", "key": "key"}}}
     cluster.kube.objects["providerconfigs", "a", "default"]["spec"] |= login

@@ -30,6 +30,7 @@ from freehold.snowflake.registry.declaration import Declaration, account_key
 from freehold.snowflake.registry.markers import Marker, RegistryState
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.dry_run.refusals import Refusals
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_ref
 from freehold_controllers.snowflake.managed.external import NameTakenCache
 from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
@@ -112,11 +113,13 @@ class DryRun(ResourceReconciler):
 
     Attributes:
         deps: The dependencies of the reconciles.
+        refusals: Refuses statements as Snowflake would.
     """
 
     def __init__(self, deps: Dependencies, kube: ScratchApi, guard: DryRunGuard | None = None) -> None:
         """Replace each dependency that could write, or that would remember the dry run. `kube` replaces the cluster."""
         self.kube, self.snowflake, self.events = kube, DryRunClient(deps.snowflake), Events()
+        self.refusals = Refusals(self.snowflake, deps.snowflake)
         self.deps = replace(
             deps,
             kube=kube,
@@ -128,6 +131,7 @@ class DryRun(ResourceReconciler):
             locks=LocalLocks(),
             taken_names=NameTakenCache(),
             work=WorkTracker(),
+            check_statement=self.refusals.check,
         )
         super().__init__(self.deps)
         self._outcomes: dict[Key, Outcome] = {}

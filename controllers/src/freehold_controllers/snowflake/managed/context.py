@@ -52,7 +52,13 @@ from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCE
 from freehold_controllers.common.unready import UnreadyIndex
 from freehold_controllers.snowflake.current_claims import CachedClaimLister, CurrentClaims
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
-from freehold_controllers.snowflake.managed.external import ExternalClient, InFlightStatements, NameTakenCache
+from freehold_controllers.snowflake.managed.external import (
+    ExternalClient,
+    InFlightStatements,
+    NameTakenCache,
+    StatementCheck,
+    leave_to_snowflake,
+)
 from freehold_controllers.snowflake.registry.guard import RegistryGuard
 from freehold_controllers.snowflake.slices import WorkTracker
 
@@ -206,6 +212,7 @@ class Dependencies(CommonDependencies):
         locks: Locks that all replicas share.
         work: Progress of the work that takes more than one reconcile.
         listings: The listings that all grant rules share.
+        check_statement: Stands in for Snowflake's own checks in a dry run.
     """
 
     namespace: str
@@ -233,6 +240,7 @@ class Dependencies(CommonDependencies):
     locks: Locks = field(default_factory=LocalLocks)
     work: WorkTracker = field(default_factory=WorkTracker)
     listings: Listings = field(default_factory=Listings)
+    check_statement: StatementCheck = leave_to_snowflake
 
     @property
     def policy(self) -> Policy:
@@ -328,6 +336,7 @@ class Dependencies(CommonDependencies):
             managed.spec if details else None,
             require_active=self.require_active,
             check_registry=lambda each: self.registry.authorize(_claim_on(each, managed, login)),
+            check_statement=self.check_statement,
             login=role_login.current,
             logins=lambda: account_logins(self.protected_configs(managed), login.account.key),
             privileges=managed.kind.needed_privileges(None if managed.object.deleting else managed.spec),

@@ -61,6 +61,15 @@ async def _allow(_target: Target) -> None:
     """Allow every write."""
 
 
+StatementCheck = Callable[["ExternalClient", Sql, Effect | None], Awaitable[Effect | None]]
+"""Raises the error with which Snowflake would refuse a statement, or returns the effect that it would have."""
+
+
+async def leave_to_snowflake(_client: ExternalClient, _statement: Sql, effect: Effect | None) -> Effect | None:
+    """The `StatementCheck` of a statement that is really sent."""
+    return effect
+
+
 @dataclass(frozen=True, slots=True)
 class ExternalClient(Observer):
     """Observes and changes one Snowflake object using the role that owns it.
@@ -69,6 +78,7 @@ class ExternalClient(Observer):
         require_active: Raises if another process may be working on the same object.
         check_registry: Raises `RegistryRefused` unless the registry, if there is one, allows a write to a target.
         check_consent: Raises `ReconcileError` if another namespace's consent to a write has ended.
+        check_statement: Stands in for Snowflake's own checks in a dry run.
         login: The login that the statements must not break.
         privileges: Account privileges that the spec needs, for the remedy of a permission error.
         touched: Returns the other objects that the spec names, for the same purpose.
@@ -79,6 +89,7 @@ class ExternalClient(Observer):
     require_active: Callable[[], None] = field(kw_only=True)
     check_registry: Callable[[Target], Awaitable[None]] = field(default=_allow, kw_only=True)
     check_consent: Callable[[], Awaitable[object]] | None = field(default=None, kw_only=True)
+    check_statement: StatementCheck = field(default=leave_to_snowflake, kw_only=True)
     login: CurrentLogin = field(default=CurrentLogin(""), kw_only=True)
     privileges: frozenset[str] = field(default=frozenset(), kw_only=True)
     touched: Callable[[], tuple[TouchedObject, ...]] = field(default=tuple, kw_only=True)
@@ -116,6 +127,7 @@ class ExternalClient(Observer):
             await self.authorize()
         timeout = self.kind.statement_timeout
         try:
+            effect = await self.check_statement(self, statement, effect)
             await self.snowflake.execute(
                 self.settings, statement, self.tag, timeout=timeout, precondition=self.require_active, effect=effect
             )
@@ -140,12 +152,13 @@ class ExternalClient(Observer):
 
     async def _add_remedy(self, statement: Sql, error: SnowflakeError) -> None:
         if error.error_class is ErrorClass.PERMISSION and not isinstance(error, LoginFailed):
-            remedy = await permission_remedy(self, statement, error, self.privileges, self._touched_objects())
+            remedy = await permission_remedy(self, statement, error, self.privileges, self.touched_objects())
             error.remedy = remedy or error.remedy
         elif error.error_class is ErrorClass.MISSING and statement.text.startswith(("CREATE", "ALTER")):
-            error.remedy = hidden_object_remedy(error, self._touched_objects(), self.role) or error.remedy
+            error.remedy = hidden_object_remedy(error, self.touched_objects(), self.role) or error.remedy
 
-    def _touched_objects(self) -> tuple[TouchedObject, ...]:
+    def touched_objects(self) -> tuple[TouchedObject, ...]:
+        """Return the other objects that the spec names, or none if a name is invalid."""
         try:
             return self.touched()
         except InvalidName:

@@ -147,6 +147,12 @@ class Changes:
         """Return the new object with a stored name, or None."""
         return self.created.get(stored.parts[:-1], {}).get(stored)
 
+    def is_missing(self, stored: ObjectName) -> bool:
+        """Return True for a stored name in a new container, if the dry run has not created such an object there."""
+        database = self.find_created(stored.at(1)) if stored.is_new else None
+        # A shared or secondary database has contents from the start.
+        return stored.is_new and not self.find_created(stored) and (not database or database.kind.name == "Database")
+
     def created_in(self, container: Parts) -> Iterator[tuple[ObjectName, NewObject]]:
         """Yield the new objects at any depth in a container, by stored name."""
         for parts, objects in self.created.items():

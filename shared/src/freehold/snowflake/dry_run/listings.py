@@ -62,7 +62,7 @@ def listed_class(kind: Kind, query: str, target: Target) -> str:
 
 
 def not_found(name: ObjectName) -> SnowflakeError:
-    """Return Snowflake's error for an object that the dry run has dropped or renamed."""
+    """Return Snowflake's error for an object that does not exist."""
     message = f"{name.type.capitalize()} '{'.'.join(name.parts)}' does not exist or not authorized."
     return SnowflakeError(message, number=2003, sqlstate="02000")
 
@@ -163,7 +163,7 @@ async def _read_grants(changes: Changes, query: re.Match[str], read: Read) -> Se
     current = ObjectName(class_of(object_type), split(name) if name else ())
     if arguments is not None:
         current = current._replace(arguments=split_arguments(arguments))
-    if (subject := changes.to_stored(current)) is None:
+    if (subject := changes.to_stored(current)) is None or changes.is_missing(subject):
         raise not_found(current)
     text = query[0].replace(name, qualified(subject.parts), 1) if name else query[0]
     listed = () if subject.is_new else await read(sql.keywords(text))

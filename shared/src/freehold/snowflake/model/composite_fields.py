@@ -195,7 +195,9 @@ SESSION_PARAMETERS: Mapping[str, Codec] = {
 PARAMETER_NAMES = NamesByKey(
     {
         # $current and $public refer to schemas of the session's database.
-        "SEARCH_PATH": Names("SCHEMA", "use", lambda text: () if text.startswith("$") else split(text), listed=True),
+        "SEARCH_PATH": Names(
+            "SCHEMA", "use", lambda text: () if text.startswith("$") else split(text), listed=True, validated=False
+        ),
         "SIMULATED_DATA_SHARING_CONSUMER": Names("ACCOUNT", "use", split),
     }
 )

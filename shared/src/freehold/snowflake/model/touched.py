@@ -37,6 +37,11 @@ class TouchedObject:
     declared: Names | None = None
     arguments: tuple[str, ...] | None = None
 
+    @property
+    def is_validated(self) -> bool:
+        """False if Snowflake accepts the name of an object that does not exist, as for the default role of a user."""
+        return self.declared is None or self.declared.validated
+
 
 def touched_objects(spec: Model, names: Mapping[str, tuple[str, ...]]) -> tuple[TouchedObject, ...]:
     """Return the objects that a spec names, in field order. Raises InvalidName if a name cannot be parsed.

@@ -166,13 +166,13 @@ class UserSpec(RenamableSpec, ObjectSpec):
     """Days until the user expires, counted from when this field is set or changed. 0 means never."""
     mins_to_unlock: int | None = prop("MINS_TO_UNLOCK", ge=0, le=525_600_000)
     """Minutes until a temporary lock on the user ends, counted from when this field is set or changed."""
-    default_warehouse: Annotated[Name, Names("WAREHOUSE", "use")] | None = prop(
+    default_warehouse: Annotated[Name, Names("WAREHOUSE", "use", validated=False)] | None = prop(
         "DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier()
     )
     """Default warehouse for new sessions. Snowflake does not validate it, and it grants no privileges."""
     default_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="default_warehouse", weak=True)
     """Reference to a Warehouse resource, which does not have to be ready. Alternative to defaultWarehouse."""
-    default_namespace: Annotated[str, Names(_namespace_type, "use", split_exact)] | None = prop(
+    default_namespace: Annotated[str, Names(_namespace_type, "use", split_exact, validated=False)] | None = prop(
         "DEFAULT_NAMESPACE",
         show="default_namespace",
         codec=DefaultNamespaceCodec(),
@@ -183,7 +183,7 @@ class UserSpec(RenamableSpec, ObjectSpec):
     """Default namespace for new sessions, as DATABASE or DATABASE.SCHEMA. Snowflake does not validate it, and it grants
     no privileges.
     """
-    default_role: Annotated[Name, Names("ROLE", "use")] | None = prop(
+    default_role: Annotated[Name, Names("ROLE", "use", validated=False)] | None = prop(
         "DEFAULT_ROLE", show="default_role", codec=Identifier()
     )
     """Default role for new sessions. Snowflake does not validate it. Grant the role with an AccountRoleAssignment."""

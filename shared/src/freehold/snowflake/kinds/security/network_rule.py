@@ -147,7 +147,7 @@ class NetworkRuleSpec(InSchemaSpec):
             Annotated[
                 str,
                 StringConstraints(min_length=1, max_length=1024, pattern=r"^[^,{\s]+$|^\{[^{}\s]+\}$"),
-                Names(_value_type, "use"),
+                Names(_value_type, "use", validated=False),
             ]
         ]
         | None

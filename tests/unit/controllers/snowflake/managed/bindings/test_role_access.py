@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from typing import Any
@@ -829,8 +830,8 @@ async def test_plan_names_the_container_that_an_entry_waits_for(
     specs: dict[Key, Any] = {Key(declared[0], "n", "other"): declared[1]} if declared else {}
     specs[key] = {"roleName": "READER", "schemas": [{"name": name, "level": "Read"}]}
     (entry,) = (each for each in await rig.plan(specs) if each.resource == key)
-    notes = [each.partition(". Until")[0] for each in entry.notes if "DependencyNotReady" in each]
-    assert (entry.action, notes) == (PlanAction.CREATE, [f"role R cannot find {missing}"] if missing else [])
+    expected = (PlanAction.DENY, f"spec.schemas[0].name: {missing}") if missing else (PlanAction.CREATE, "")
+    assert (entry.action, re.split(" does not exist| is dropped", entry.reason)[0]) == expected
 
 
 @pytest.mark.slow

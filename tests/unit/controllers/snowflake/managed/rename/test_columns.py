@@ -176,7 +176,7 @@ async def test_plan_shows_only_the_rename(kind: str) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("by_reference", [False, True])
 @pytest.mark.parametrize("targets", [{"A": "B", "B": "C", "C": "C"}, {"A": "B", "B": "C", "C": "A"}], ids=str)
-async def test_plan_creates_referenced_tables_first(targets: dict[str, str], *, by_reference: bool) -> None:
+async def test_plan_creates_tables_that_refer_to_each_other(targets: dict[str, str], *, by_reference: bool) -> None:
     estate, specs = new_estate(), {}
     for name, other in targets.items():
         target = {"tableRef": {"name": other.lower()}} if by_reference else {"table": f"D.PUBLIC.{other}"}
@@ -190,7 +190,7 @@ async def test_plan_creates_referenced_tables_first(targets: dict[str, str], *, 
         }
     entries = await estate.plan(specs)
     assert [(each.resource.name, each.action, len(each.statements)) for each in entries] == [
-        (name, PlanAction.CREATE, 2) for name in "cba"
+        (name, PlanAction.CREATE, 2) for name in "abc"
     ]
     for key, spec in specs.items():
         estate.apply(key.kind, key.name, spec)

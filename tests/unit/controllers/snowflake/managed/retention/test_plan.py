@@ -25,7 +25,8 @@ async def test_kept_table_and_its_attached_policy_are_shown() -> None:
     planned = await estate.plan({Key("Sequence", "n", "s"): {**IN_SCHEMA, "name": "S"}}, prune=True)
     entries = {each.resource.name: each for each in planned}
     assert (entries["t"].action, "is retained" in entries["t"].reason) == (PlanAction.NONE, True)
-    assert "it is kept instead" in "".join(entries["p"].notes)
+    assert (entries["p"].action, entries["p"].statements) == (PlanAction.NONE, ())
+    assert "it is still attached to an object" in entries["p"].reason
 
 
 GRANT = "GrantPrivilegesToAccountRole"

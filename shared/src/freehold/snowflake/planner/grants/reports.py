@@ -245,8 +245,10 @@ def removal_note(decision: Decision, account: Account, gone: int, *, restorable:
     selection = decision.selection
     unlisted, kept = selection.unlisted - decision.kept, pluralize(len(decision.kept), "grant")
     notes = [f"{decision.rule} was {'revoked' if gone else 'removed'}"]
-    if decision.kept:
+    if decision.kept and (gone or unlisted):
         notes[0] += f", except for {kept} that another rule keeps"
+    elif decision.kept:
+        notes[0] += f", and needed no REVOKE, because another rule keeps {kept}"
     elif not (gone or unlisted):
         notes[0] += ", and needed no REVOKE"
     if unlisted:

@@ -19,7 +19,7 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.plan import session
 from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.output import Plan, PlanEntry
-from freehold_cli.plan.session import PlanRequest
+from freehold_cli.plan.request import PlanRequest
 from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 

@@ -26,12 +26,12 @@ from freehold_cli.console import EXIT_FAILURE
 from freehold_cli.login.connections import ConnectionNotFound, load_connection
 from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, manifest_key
 from freehold_cli.options import PlanOptions
-from freehold_cli.plan import postgres, session
+from freehold_cli.plan import postgres
 from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.manifests import check_manifest, plan_unread_kind
 from freehold_cli.plan.output import Plan
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
-from freehold_cli.plan.session import PlanRequest
+from freehold_cli.plan.request import PlanRequest
 
 
 def plan_online(
@@ -89,6 +89,8 @@ async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan
     valid = [each for each in request.manifests if manifest_key(each) not in rejected]
     plan = Plan([])
     if request.prune or base or any(each.kind in (*KINDS, PROVIDER_CONFIG.kind) for each in keys):
+        from freehold_cli.plan import session  # noqa: PLC0415  # It loads the driver and the controllers.
+
         plan = await session.plan_snowflake(api, replace(request, manifests=valid, rejected=rejected))
     # The children of the PostgreSQL kinds are in the cluster.
     compared = UNPLANNED_KINDS if cluster else {*UNPLANNED_KINDS, *POSTGRES_KINDS} - {PROVIDER_CONFIG.kind}

@@ -160,8 +160,10 @@ class _PostgresPlanner:
             desired = desired_database(entry, names, cluster.name, owner, existing)
             adopts = entry.adoption_policy == "adopt"
             check = ownership.check_child_ownership(existing, owner, adopt=adopts) if existing else None
-            role_notes = _role_changes(entry, stored.get(entry.name), listed)
-            yield _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
+            role_notes = list(_role_changes(entry, stored.get(entry.name), listed))
+            planned = _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
+            is_change = role_notes and planned.action is PlanAction.NONE
+            yield replace(planned, action=PlanAction.ALTER) if is_change else planned
         for entry in stored.values():
             if entry.name not in {each.name for each in spec.databases}:
                 yield _plan_removal(resource.key, f"database {entry.name}", entry.deletion_policy)

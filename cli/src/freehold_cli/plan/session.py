@@ -28,7 +28,7 @@ from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.observer.registry import RegistryClient
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
-from freehold.snowflake.provider.login_policy import LoginPolicy, account_name
+from freehold.snowflake.provider.login_policy import account_name
 from freehold.snowflake.registry.declaration import Declaration, account_key, declarations
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from freehold_cli import console
@@ -42,6 +42,7 @@ from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.logins import ConnectionLogins, ManifestLogins, PlanConnector, verify
 from freehold_cli.plan.manifests import UNPREDICTABLE, is_encrypted, overlay_secrets, plan_spec_change, plan_unread_kind
 from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, Risk, Unknown
+from freehold_cli.plan.request import PlanRequest
 from freehold_cli.plan.secrets import PlanSecrets
 from freehold_cli.plan.snowflake import Manifests, SnowflakePlan
 from freehold_cli.standalone import Caches, standalone_dependencies
@@ -66,29 +67,6 @@ _NOTHING_IS_APPLIED = (
     "Use `--base` to see what is removed"
 )
 _REMOVALS = frozenset({Risk.LOSES_ACCESS, Risk.DROPS_DATA, Risk.REMOVES_PROTECTION})
-
-
-@dataclass(frozen=True, slots=True)
-class PlanRequest:
-    """The input of a plan.
-
-    Attributes:
-        manifests: The valid manifests. They may include ProviderConfigs, Namespaces and Secrets.
-        rejected: Further resources that are declared, but whose manifests are invalid.
-        base: The manifests before the change, if they are known. Those that only it has are deleted.
-        prune: Also delete the undeclared resources that match the label `selector`, in `namespace` and in the
-            namespaces of the manifests. A `selector` without a `namespace` applies to all namespaces.
-        connection: The only login, if it does not come from the ProviderConfigs. A plan without a cluster needs one.
-    """
-
-    manifests: Sequence[Mapping[str, Any]]
-    policy: LoginPolicy
-    rejected: Collection[Key] = ()
-    base: Sequence[Mapping[str, Any]] | None = None
-    prune: bool = False
-    selector: str | None = None
-    namespace: str | None = None
-    connection: ConnectionSettings | None = None
 
 
 async def plan_snowflake(api: PlanApi, request: PlanRequest) -> Plan:

@@ -14,7 +14,7 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.plan import session
 from freehold_cli.plan.online import plan_request
 from freehold_cli.plan.output import Plan, PlanAction, Risk
-from freehold_cli.plan.session import PlanRequest
+from freehold_cli.plan.request import PlanRequest
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import SETTINGS
 

@@ -19,7 +19,7 @@ from freehold_cli.main import app
 from freehold_cli.plan import session
 from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.output import Plan, PlanAction, PlanEntry
-from freehold_cli.plan.session import PlanRequest
+from freehold_cli.plan.request import PlanRequest
 from tests.harness.fakes.estate import Estate
 from tests.unit.cli.cluster import RUNNER
 from tests.unit.cli.plan.test_base import CONNECTION

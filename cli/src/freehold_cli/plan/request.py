@@ -1,0 +1,34 @@
+"""The input of a plan. A plan of only PostgreSQL kinds uses it without loading the Snowflake driver."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from freehold.kube.objects import Key
+from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.provider.login_policy import LoginPolicy
+
+
+@dataclass(frozen=True, slots=True)
+class PlanRequest:
+    """The input of a plan.
+
+    Attributes:
+        manifests: The valid manifests. They may include ProviderConfigs, Namespaces and Secrets.
+        rejected: Further resources that are declared, but whose manifests are invalid.
+        base: The manifests before the change, if they are known. Those that only it has are deleted.
+        prune: Also delete the undeclared resources that match the label `selector`, in `namespace` and in the
+            namespaces of the manifests. A `selector` without a `namespace` applies to all namespaces.
+        connection: The only login, if it does not come from the ProviderConfigs. A plan without a cluster needs one.
+    """
+
+    manifests: Sequence[Mapping[str, Any]]
+    policy: LoginPolicy
+    rejected: Collection[Key] = ()
+    base: Sequence[Mapping[str, Any]] | None = None
+    prune: bool = False
+    selector: str | None = None
+    namespace: str | None = None
+    connection: ConnectionSettings | None = None

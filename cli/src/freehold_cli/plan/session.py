@@ -230,7 +230,7 @@ class _Session:
         connection = self.request.connection
         manifest, before = self.declared.get(key) or self.base.get(key), self.base.get(key)
         if manifest is None:
-            spec = {"account": connection.account if connection else "", "authenticationType": "KeyPair"}
+            spec: dict[str, Any] = {"account": connection.account if connection else "", "authenticationType": "KeyPair"}
             spec |= _ALLOWS_ALL if any(each != key.namespace for each in namespaces) else {}
             self.assumed_configs.add(key)
             manifest = {"kind": key.kind, "metadata": {"name": key.name, "namespace": key.namespace}, "spec": spec}

@@ -366,7 +366,9 @@ class SnowflakePlan:
         """Say whether the resource is edited, and where the cause of a denial is."""
         key = entry.resource
         stored, resource = self._stored.get(key), self._scheduler.resources.get(key)
-        is_same = stored and resource and _version(stored) == _version(resource)
+        is_same = bool(stored and resource and _version(stored) == _version(resource))
+        if self._adopts_all:
+            is_same = entry.action is PlanAction.NONE
         entry = replace(entry, edited=key in self._stored and not is_same)
         if entry.action is not PlanAction.DENY or resource is None or entry.errors:
             return entry

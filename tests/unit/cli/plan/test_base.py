@@ -137,6 +137,7 @@ async def test_without_a_base_the_manifests_are_compared_and_removals_are_unknow
     planned = await plan(changed(edited(DATABASE, comment="new")), None)
     assert statements(planned) == ["ALTER DATABASE \"D\" SET COMMENT = 'new'"]
     assert [each.resource.name for each in planned.entries if each.action is not PlanAction.NONE] == ["d"]
+    assert [each.resource.name for each in planned.entries if each.edited] == ["d"]
     assert [Risk.LOSES_ACCESS in each.risks for each in planned.unknowns] == [True]
 
 

@@ -85,7 +85,7 @@ class ClaimsEnv(ReconcilerEnv):
         super().__init__(CrashPoint(0, done=False))
         for module in (
             "freehold.catalog.resolve",
-            "freehold_cli.verify.standalone",
+            "freehold_cli.standalone",
             "tests.harness.fakes.reconciler",
         ):
             monkeypatch.setattr(f"{module}.KINDS", ALL_KINDS)

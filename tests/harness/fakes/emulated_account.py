@@ -11,6 +11,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.executor import StatementLimiter
 from freehold.snowflake.client.session import Session, SessionInfo
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold_devstack.snowflake.engine.accounts import UnknownNameError
@@ -142,8 +143,14 @@ class InterceptedConnection:
 class InterceptedClient(SnowflakeClient):
     """The real Snowflake client on top of intercepted connections."""
 
-    def __init__(self, account: SqlAccount, execute: ExecuteHook, clock: Callable[[], float]) -> None:
-        super().__init__("model", clock=clock)
+    def __init__(
+        self,
+        account: SqlAccount,
+        execute: ExecuteHook,
+        clock: Callable[[], float],
+        rate_limiter: StatementLimiter | None = None,
+    ) -> None:
+        super().__init__("model", clock=clock, rate_limiter=rate_limiter)
         self._account, self._execute = account, execute
 
     async def account_key(self, settings: ConnectionSettings) -> str:  # noqa: ARG002  # overrides the base class

@@ -13,6 +13,7 @@ import pytest
 from freehold.claims.model import ClaimSpec
 from freehold.kube.client import KubeClient
 from freehold.kube.objects import Key
+from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
@@ -113,14 +114,22 @@ class Estate(ReconcilerRig):
         """Return the entries of `freehold plan` for these manifests."""
         return list((await self.whole_plan(specs, prune=prune)).entries)
 
-    async def whole_plan(self, specs: Mapping[Key, Mapping[str, Any]], **options: Any) -> Plan:
-        """Return the result of `freehold plan` for these manifests. `options` are the fields of `PlanRequest`."""
+    async def whole_plan(
+        self,
+        specs: Mapping[Key, Mapping[str, Any]],
+        new_client: Callable[..., SnowflakeClient] | None = None,
+        **options: Any,
+    ) -> Plan:
+        """Return the result of `freehold plan` for these manifests.
+
+        `new_client` replaces the class of its Snowflake client. `options` are the fields of `PlanRequest`.
+        """
         manifests = [
             {"kind": key.kind, "metadata": {"name": key.name, "namespace": "n"}, "spec": deepcopy(dict(spec))}
             for key, spec in specs.items()
         ]
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(session, "SnowflakeClient", lambda *_, **__: self.client())
+            patch.setattr(session, "SnowflakeClient", new_client or (lambda *_, **__: self.client()))
             patch.setenv("SNOWFLAKE_USER", "READER")
             patch.setenv("SNOWFLAKE_PASSWORD", "password")
             return await _plan(self.kube, manifests, **options)

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import partial
+from graphlib import CycleError, TopologicalSorter
 
 from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
@@ -16,11 +17,14 @@ from freehold.kube.conditions import is_current
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.references import find_references
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.plan.cluster import PlanApi
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.common.dependencies import holder_key
 from freehold_controllers.common.status import READY
 from freehold_controllers.snowflake.dry_run.reconciler import MAX_WAITS, DryRun, Outcome, time_to_skip
+from freehold_controllers.snowflake.managed.context import provider_ref
 
 MAX_CONCURRENT_RESOURCES = 32
 """A resource mostly sends one query at a time, so this also limits the load on the account."""
@@ -76,15 +80,14 @@ class Scheduler:
 
     async def _drain(self) -> None:
         deps = self._run.deps
-        follower = PointerFollower(deps.store, deps.claim_index, KINDS, {})
+        follower = PointerFollower(deps.store, deps.claim_index, KINDS, {}, index_may_lag=False)
         while self._queue:
             batch = await self._next_batch()
             if self._listed_count != self._run.snowflake.count:
                 self._listed_at, self._listed_count = monotonic(), self._run.snowflake.count
-            await run_concurrently([partial(self._run_one, each) for each in batch], limit=MAX_CONCURRENT_RESOURCES)
-            # The first round moves the claims, and the second one deletes the pointers that they followed.
-            for _ in range(2):
-                await follower.follow_once()
+            for layer in _by_references(batch):
+                await run_concurrently([partial(self._run_one, each) for each in layer], limit=MAX_CONCURRENT_RESOURCES)
+            await _follow_pointers(follower)
             self._retry(self._woken)
             self._woken.clear()
             if not self._queue:
@@ -137,6 +140,41 @@ class Scheduler:
             if key in self.outcomes and self.outcomes[key].blocked and self._retries[key] < _MAX_RETRIES:
                 self._retries[key] += 1
                 self._queue.add(key)
+
+
+async def _follow_pointers(follower: PointerFollower) -> None:
+    """Move the claims, and then delete the pointers that they followed. One pointer may wait for another."""
+    await follower.follow_once()
+    left = math.inf
+    while len(follower.index.renames) < left:
+        left = len(follower.index.renames)
+        await follower.follow_once()
+
+
+def _by_references(resources: Sequence[Object]) -> list[list[Object]]:
+    """Split resources of one rank into groups that refer only to earlier groups, except in cycles.
+
+    Otherwise each table in a chain of foreign keys would be retried once for every table before it.
+    """
+    pending, layers = {each.key: each for each in resources}, []
+    sorter = TopologicalSorter({key: pending.keys() & dependencies(each) for key, each in pending.items()})
+    # After this error, the sorter still returns all that does not depend on a cycle.
+    with suppress(CycleError):
+        sorter.prepare()
+    while ready := sorter.get_ready():
+        layers.append([pending.pop(key) for key in sorted(ready)])
+        sorter.done(*ready)
+    layers.append(list(pending.values()))
+    return layers[::-1] if resources and resources[0].deleting else layers
+
+
+def dependencies(resource: Object) -> list[Key]:
+    """Return the ProviderConfig and the resources that a resource refers to. An invalid spec refers to none."""
+    keys = [Key(PROVIDER_CONFIG.kind, *provider_ref(resource))]
+    with suppress(ValueError):
+        references = find_references(resource.parsed(KINDS[resource.kind].spec), resource.namespace)
+        keys += (Key(each.kind, each.namespace, each.name) for each in references)
+    return keys
 
 
 def rank(kind_name: str, deleting: bool) -> tuple[bool, bool, int]:

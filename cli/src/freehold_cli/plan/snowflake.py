@@ -18,7 +18,6 @@ from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.object_scope import parse_bulk_transfer
-from freehold.snowflake.model.references import find_references
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import admit_change
 from freehold_cli.manifests import apply_manifest, error_messages
@@ -26,7 +25,7 @@ from freehold_cli.plan.checks import Findings, NameChecks, with_revocations
 from freehold_cli.plan.cluster import PlanApi, changed_fields, path_of
 from freehold_cli.plan.entries import Reconciled, with_order_notes
 from freehold_cli.plan.manifests import deny
-from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES, Scheduler, rank
+from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES, Scheduler, dependencies, rank
 from freehold_cli.plan.output import PlanAction, PlanEntry, Risk, Unknown
 from freehold_cli.plan.secrets import PlanSecrets
 from freehold_controllers.common.dependencies import holder_key
@@ -91,7 +90,7 @@ class SnowflakePlan:
             if _is_renamed(stored, manifest):
                 moved.add(key)
         for key in manifests.keys() - changed if moved else ():
-            if not moved.isdisjoint(_dependencies(apply_manifest(manifests[key], None))):
+            if not moved.isdisjoint(dependencies(apply_manifest(manifests[key], None))):
                 changed.add(key)
         return changed
 
@@ -138,7 +137,7 @@ class SnowflakePlan:
             applied, key=lambda each: (not self._stored[each.key], rank(each.kind, False), each.key)
         ):
             key, stored = resource.key, self._stored[resource.key]
-            if cause := next((each for each in _dependencies(resource) if each in denied), None) if denied else None:
+            if cause := next((each for each in dependencies(resource) if each in denied), None) if denied else None:
                 self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
             elif messages := await self._admit(resource, stored, manifests):
                 self._denied[key] = replace(deny(manifests[key], messages), notes=tuple(self._notes[key]))
@@ -274,7 +273,7 @@ class SnowflakePlan:
     def _find_referring(self, removed: Collection[Key]) -> Iterable[Key]:
         """Yield the resources outside the plan that refer to one that it deletes."""
         for each in self._checks.find_mentioning({key.name for key in removed}):
-            if each.key not in self._stored and any(key in removed for key in _dependencies(each)):
+            if each.key not in self._stored and any(key in removed for key in dependencies(each)):
                 yield each.key
 
     async def _skip_hidden(self) -> None:
@@ -374,7 +373,7 @@ class SnowflakePlan:
             return entry
         blocked = self._scheduler.outcomes[key].blocked
         waits = blocked and blocked.reason is Reason.DEPENDENCY_NOT_READY and "cycle" not in blocked.message
-        if waits and (cause := next((e for e in _dependencies(resource) if e in failed and e != key), None)):
+        if waits and (cause := next((e for e in dependencies(resource) if e in failed and e != key), None)):
             return replace(entry, reason=_format_denied_dependency(cause))
         if manifest is None or not (entry.reason.startswith(("spec", "invalid spec")) or " in spec." in entry.reason):
             return entry
@@ -401,15 +400,6 @@ def _is_renamed(stored: Object | None, manifest: Mapping[str, Any] | None) -> bo
     if stored is None:
         return "previousName" in spec
     return manifest is not None and stored.spec.get("name") != spec.get("name")
-
-
-def _dependencies(resource: Object) -> list[Key]:
-    """Return the ProviderConfig and the resources that a resource refers to. An invalid spec refers to none."""
-    keys = [Key(PROVIDER_CONFIG.kind, *provider_ref(resource))]
-    with suppress(ValueError):
-        references = find_references(resource.parsed(KINDS[resource.kind].spec), resource.namespace)
-        keys += (Key(each.kind, each.namespace, each.name) for each in references)
-    return keys
 
 
 def _format_denied_dependency(dependency: Key) -> str:

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
-from freehold.claims.renames import NameChange, followed_objects, is_needed
+from freehold.claims.renames import NameChange, find_needed, followed_objects
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
 from freehold.kube.informer import Reflector
@@ -86,6 +86,7 @@ class PointerFollower:
         kinds: Kinds that the domain reconciles, including disabled ones.
         reflectors: Informer caches of the claims and of the enabled kinds.
         covers: Returns True for namespaces that this installation manages.
+        index_may_lag: False only if the index gets each write at once, as in a plan.
     """
 
     store: ClaimStore
@@ -93,6 +94,7 @@ class PointerFollower:
     kinds: Container[str]
     reflectors: Mapping[str, Reflector]
     covers: Callable[[str], bool] = lambda _: True
+    index_may_lag: bool = True
 
     async def run(self) -> None:
         """Follow pointers until canceled."""
@@ -103,14 +105,15 @@ class PointerFollower:
 
     async def follow_once(self) -> None:
         """Process each cached pointer. A failed request is retried in the next round."""
+        needed = find_needed(self.index.renames, self.index.renames.values())
         for claim in list(self.index.renames.values()):
             try:
                 if change := NameChange.of(claim):
-                    await self._follow(claim, change)
+                    await self._follow(claim, change, is_needed=change.old in needed)
             except (ApiError, ValueError) as error:
                 _log.info("cannot follow the rename of %s: %s", claim.identity.fqn, error)
 
-    async def _follow(self, pointer: ClaimSpec, change: NameChange) -> None:
+    async def _follow(self, pointer: ClaimSpec, change: NameChange, *, is_needed: bool) -> None:
         followers = self.index.followers_of(change.old)
         for name, each in followers.items():
             key = each.holder
@@ -121,15 +124,19 @@ class PointerFollower:
             if (absent or each.released) and (claim := await self.store.read(name)):
                 await follow_pointers(self.store, self.index, claim)
         ours = pointer.holder.kind in self.kinds and self.covers(pointer.holder.namespace)
-        if ours and not followers and not any(is_needed(change, each) for each in self.index.renames.values()):
+        if ours and not followers and not is_needed:
             await self._delete_if_unused(change)
 
     async def _delete_if_unused(self, change: NameChange) -> None:
         pointer = await self.store.read(change.old.hash)
         if pointer is None or NameChange.of(pointer.spec) != change:
             return
-        # The cache may lack a claim that was just written, and that claim could never follow.
+        if not (self.index_may_lag and await self._has_stored_follower(change)):
+            await self.store.delete(pointer)
+
+    async def _has_stored_follower(self, change: NameChange) -> bool:
+        """Return True if a live list has a claim that needs a pointer. The cache may lack one that was just written."""
         async for page in self.store.pages():
-            if any(self.index.includes(each.spec) and is_needed(change, each.spec) for each in page):
-                return
-        await self.store.delete(pointer)
+            if find_needed([change.old], (each.spec for each in page if self.index.includes(each.spec))):
+                return True
+        return False

@@ -96,12 +96,19 @@ def later_identities(identity: Identity, changes: Sequence[NameChange]) -> set[I
     return found
 
 
-def is_needed(pointer: NameChange, claim: ClaimSpec) -> bool:
-    """Return True if a claim has yet to follow a pointer. Another pointer counts, because claims will follow it."""
-    if change := NameChange.of(claim):
-        leads_here = change.new == pointer.old or change.new.contains(pointer.old)
-        return leads_here or pointer.old.contains(change.old)
-    return claim.may_own_object and pointer.old in followed_objects(claim)
+def find_needed(pointers: Iterable[Identity], claims: Iterable[ClaimSpec]) -> set[Identity]:
+    """Return the old names of the pointers that some claim has yet to follow.
+
+    Another pointer counts, because claims will follow it: if it is inside the old name, or leads there.
+    """
+    followed, targets = set[Identity](), set[Identity]()
+    for claim in claims:
+        if change := NameChange.of(claim):
+            targets.add(change.new)
+            followed.update(containers_of(change.old.account, change.old.parts))
+        elif claim.may_own_object:
+            followed.update(followed_objects(claim))
+    return {each for each in pointers if each in followed or not targets.isdisjoint(with_containers([each]))}
 
 
 def renamed_claim(source: ClaimSpec, name: str, now: datetime) -> ClaimSpec:

@@ -171,6 +171,7 @@ class SnowflakeClient:
     def reuse_reads(self) -> None:
         """From now on, send each query only once and repeat its result or error. For a command that never writes."""
         self._executor.reuse_reads()
+        self._live_reads.reuse_reads()
         self._reused_since = self._clock()
 
     def view(self, settings: ConnectionSettings) -> Hashable:

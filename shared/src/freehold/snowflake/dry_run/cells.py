@@ -7,9 +7,9 @@ or the warehouse that runs an alert or a dynamic table.
 from __future__ import annotations
 
 import re
-from functools import partial
+from collections.abc import Mapping
 
-from freehold.base.identifiers import printed_forms, qualified, qualified_as_needed, quote, unquote
+from freehold.base.identifiers import qualified, qualified_as_needed, quote, unquote
 from freehold.snowflake.dry_run.changes import Changes, ObjectName, class_of
 from freehold.snowflake.model.observation import Row, parse_argument_types
 
@@ -29,6 +29,7 @@ _NAME_COLUMNS = (
 _TEXT_LABELS = ("default_", "comment")
 _PART = r'(?:"(?:[^"]|"")+"|[\w$-]+)'
 _DOTTED_NAME = re.compile(rf"{_PART}(?:\.{_PART})+")
+_LIST_ITEM = re.compile(r"""(?<!\.)"(?:[^"]|"")+"(?!\.)|[^\s,=()\[\]{}'"]+""")
 _SQL_TEXT = re.compile(r"[\w)*]\s+[\w(*\"']")
 
 
@@ -39,9 +40,7 @@ def with_current_names(changes: Changes, row: Row, object_class: str = "") -> Ro
     """
     if not changes.names:
         return row
-    cells = {column: _rename_cell(changes, row, column) for column in row} if changes.renamed else dict(row)
-    if object_class in ("ALERT", "TABLE") and "warehouse" in row:
-        cells["warehouse"] = row["warehouse"]
+    cells = _rename_cells(changes, row, object_class)
     own = ("catalog_name" if "catalog_name" in row else "database_name", "schema_name", "name")
     for columns in (*_NAME_COLUMNS, own):
         present = [each for each in columns if row.get(each)]
@@ -61,19 +60,25 @@ def with_current_names(changes: Changes, row: Row, object_class: str = "") -> Ro
 
 def _guess_type(changes: Changes, parts: tuple[str, ...]) -> ObjectName:
     """Return the changed object with these name parts. Few rows give a type, and few names have several."""
-    names = (ObjectName(each, parts) for each in {name.type for name in changes.names})
+    names = (ObjectName(each, parts) for each in changes.types)
     return min((each for each in names if each in changes.names), default=ObjectName("", parts))
+
+
+def _rename_cells(changes: Changes, row: Row, object_class: str) -> dict[str, object]:
+    cells = {column: _rename_cell(changes, row, column) for column in row} if changes.renamed else dict(row)
+    if object_class in ("ALERT", "TABLE") and "warehouse" in row:
+        cells["warehouse"] = row["warehouse"]
+    return cells
 
 
 def _rename_cell(changes: Changes, row: Row, column: str) -> object:
     value, label = row[column], str(row.get("property") or row.get("key") or column).lower()
     if not isinstance(value, str) or label.startswith(_TEXT_LABELS) or _SQL_TEXT.search(_unquoted(value)):
         return value
-    for stored in (each for each in changes.renamed if len(each.parts) == 1):
-        is_about_type = stored.type.rpartition(" ")[2].lower() in label or (stored.type, label) == ("ROLE", "owner")
-        if is_about_type and column not in ("property", "key") and (new := changes.names[stored]):
-            forms = "|".join(map(re.escape, printed_forms(*stored.parts)))
-            value = re.sub(rf"(?<![\w$.])(?:{forms})(?![\w$.])", partial(_like, new), value)
+    for object_type, forms in changes.renamed.items():
+        is_about_type = object_type.rpartition(" ")[2].lower() in label or (object_type, label) == ("ROLE", "owner")
+        if is_about_type and column not in ("property", "key"):
+            value = _rename_unqualified(changes, forms, value)
     return _DOTTED_NAME.sub(lambda found: _rename_dotted(changes, found[0]), value)
 
 
@@ -81,9 +86,16 @@ def _unquoted(text: str) -> str:
     return re.sub(r'"[^"]*"', '"', text)
 
 
-def _like(name: str, old: re.Match[str]) -> str:
-    """Return a name that is quoted if the old one was."""
-    return quote(name) if old[0].startswith('"') else name
+def _rename_unqualified(changes: Changes, forms: Mapping[str, ObjectName], text: str) -> str:
+    """Return a name or a list of names with the new names of account-level objects. A quoted one stays quoted."""
+
+    def rename(printed: str) -> str:
+        new = changes.names[forms[printed]] if printed in forms else None
+        if new is None:
+            return printed
+        return quote(new) if printed.startswith('"') else new
+
+    return rename(text) if text in forms else _LIST_ITEM.sub(lambda found: rename(found[0]), text)
 
 
 def _rename_dotted(changes: Changes, text: str) -> str:

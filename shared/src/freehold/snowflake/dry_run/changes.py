@@ -7,12 +7,13 @@ and end with a drop by themselves. An object that the dry run creates gets a sto
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import lru_cache
 from typing import NamedTuple
 
+from freehold.base.identifiers import printed_forms
 from freehold.base.identity import namespace_class_of
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
 from freehold.snowflake.kinds.registry import KINDS
@@ -81,12 +82,14 @@ class Changes:
     """The changes to one account. Methods take current names, unless they say otherwise.
 
     Attributes:
-        created: The new objects by their stored container and stored name.
+        created: The new objects by stored name, for each stored container that they are in at any depth.
         names: The last name part of each object that was created or renamed, by stored name. None if it was dropped.
         by_grantee, by_object: The changed grants with stored names, in two indexes. None means revoked.
         owners: The new owner of each object or of its future objects, by the stored OWNERSHIP grant.
         cleared: The stored objects whose earlier grants a transfer has revoked.
         columns: For each altered table by stored name, the stored name of each column. None for a new column.
+        types: The types in `names`.
+        renamed: For each type with renamed objects, the stored names of the account-level ones by each printed form.
     """
 
     created: defaultdict[Parts, dict[ObjectName, NewObject]] = field(default_factory=lambda: defaultdict(dict))
@@ -96,7 +99,8 @@ class Changes:
     owners: dict[Grant, Grantee | None] = field(default_factory=dict)
     cleared: set[ObjectName] = field(default_factory=set)
     columns: dict[ObjectName, Mapping[str, str | None]] = field(default_factory=dict)
-    renamed: dict[ObjectName, None] = field(default_factory=dict)
+    types: set[str] = field(default_factory=set)
+    renamed: dict[str, dict[str, ObjectName]] = field(default_factory=dict)
     _occupants: dict[ObjectName, str | None] = field(default_factory=dict)
 
     def __bool__(self) -> bool:
@@ -125,7 +129,9 @@ class Changes:
         """Record a new object."""
         if place := self._place_of(name):
             stored = place.named(*place.parts[:-1], f"{_NEW}{len(self.names)}")
-            self.created[place.parts[:-1]][stored] = new
+            for depth in range(len(stored.parts)):
+                self.created[stored.parts[:depth]][stored] = new
+            self.types.add(name.type)
             self.names[stored], self._occupants[place] = name.parts[-1], stored.parts[-1]
 
     def rename(self, name: ObjectName, new_name: str | None) -> None:
@@ -134,9 +140,12 @@ class Changes:
         if stored is None or place is None:
             return
         self.names[stored], self._occupants[place] = new_name, None
+        self.types.add(name.type)
         if new_name is not None:
             self._occupants[place.named(*place.parts[:-1], new_name)] = stored.parts[-1]
-            self.renamed[stored] = None
+            forms = self.renamed.setdefault(stored.type, {})
+            if len(stored.parts) == 1 and not stored.is_new:
+                forms.update(dict.fromkeys(printed_forms(*stored.parts), stored))
 
     def _place_of(self, name: ObjectName) -> ObjectName | None:
         """Return the name with the stored name of its container, or None if that is gone."""
@@ -152,12 +161,6 @@ class Changes:
         database = self.find_created(stored.at(1)) if stored.is_new else None
         # A shared or secondary database has contents from the start.
         return stored.is_new and not self.find_created(stored) and (not database or database.kind.name == "Database")
-
-    def created_in(self, container: Parts) -> Iterator[tuple[ObjectName, NewObject]]:
-        """Yield the new objects at any depth in a container, by stored name."""
-        for parts, objects in self.created.items():
-            if parts[: len(container)] == container:
-                yield from objects.items()
 
     # --- Grants ---
 

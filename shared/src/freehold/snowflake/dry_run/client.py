@@ -12,6 +12,7 @@ from functools import partial
 from freehold.base import sql
 from freehold.base.identifiers import split_in_database
 from freehold.base.identity import Binding, Identity, Name
+from freehold.base.large_inputs import without_blocking
 from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.driver import StatementResult
@@ -148,10 +149,12 @@ class DryRunClient(SnowflakeClient):
                 self._record_binding(settings, effect, now)
             case Created():
                 await self._create(settings, effect, tag, now)
-                recorded.follow_up += simulate.statements_after_create(effect.kind, effect.target, effect.spec)
+                build = partial(simulate.statements_after_create, effect.kind, effect.target, effect.spec)
+                recorded.follow_up += await without_blocking(build, effect.spec)
             case Altered():
                 await self._alter(settings, effect, tag)
-                recorded.follow_up += simulate.statements_after_update(effect.inputs, effect.observed, effect.update)
+                build = partial(simulate.statements_after_update, effect.inputs, effect.observed, effect.update)
+                recorded.follow_up += await without_blocking(build, effect.spec, effect.observed)
             case Renamed() if effect.target.binding:
                 await self._rename_binding(settings, effect, tag)
             case Renamed():

@@ -31,7 +31,7 @@ _NAME = r'"(?:[^"]|"")+"(?:\."(?:[^"]|"")+")*'
 _LITERAL = r"'(?:[^'\\]|\\.|'')*'"
 _GRANTS = re.compile(rf"SHOW (FUTURE )?GRANTS (TO|ON|OF|IN) ([A-Z ]+?)(?: ({_NAME})(?:\((.*)\))?)?", re.DOTALL)
 _OBJECTS = re.compile(
-    rf"SHOW (?P<types>[A-Z ]+?)(?P<history> HISTORY)?(?P<like> LIKE {_LITERAL})?"
+    rf"SHOW (?P<types>[A-Z ]+?)(?P<history> HISTORY)?(?P<like> LIKE (?P<pattern>{_LITERAL}))?"
     rf"(?: IN (?:ACCOUNT|(?:DATABASE|SCHEMA) (?P<container>{_NAME})))?(?: LIMIT \d+)?(?P<page> FROM {_LITERAL})?",
     re.DOTALL,
 )
@@ -118,10 +118,10 @@ async def _read_stored(changes: Changes, text: str, read: Read) -> Sequence[Row]
             # Without a type, the name is that of the database whose INFORMATION_SCHEMA is queried.
             name = ObjectName(class_of(found["type"] or "DATABASE"), split(found["name"]))
             return found[0].removesuffix(found["name"]) + to_stored(name)
-        value = found["literal"][1:-1].replace("''", "'").replace("\\\\", "\\")
+        value = _parse_literal(found["literal"])
         if not re.fullmatch(_NAME, value):
             return found[0]
-        names = [ObjectName(each, split(value)) for each in sorted({"", *(each.type for each in changes.names)})]
+        names = [ObjectName(each, split(value)) for each in sorted({"", *changes.types})]
         name = next((each for each in names if changes.to_stored(each) != changes.to_stored(names[0])), names[0])
         return sql.literal(to_stored(name)).text
 
@@ -132,24 +132,37 @@ async def _read_stored(changes: Changes, text: str, read: Read) -> Sequence[Row]
 async def _read_objects(changes: Changes, query: re.Match[str], read: Read, now: datetime) -> Sequence[Row]:
     object_class, parts = _CLASS_BY_LISTING[query["types"]], split(query["container"]) if query["container"] else ()
     text = query[0]
-    if query["like"] and any(each.type == object_class for each in changes.renamed):
-        # A pattern matches other names anyway, so the caller selects its rows.
+    if query["like"] and object_class in changes.renamed:
+        # The pattern applies to the current names.
         text = text.replace(query["like"], "", 1)
     listed = await _read_stored(changes, text, read)
     if len(listed) == SHOW_ROW_LIMIT:
         # The caller must see that the result is cut.
         return listed
-    rows = []
+    rows, like = [], _like_pattern(query["pattern"] or "'%'")
     for row in listed:
+        stored = _stored_name(object_class, row)
+        if not like.search(changes.names.get(stored) or stored.parts[-1]):
+            continue
         if current := with_current_names(changes, row, object_class):
-            rows.append(with_owner(changes, _stored_name(object_class, row), current))
+            rows.append(with_owner(changes, stored, current))
         elif query["history"]:
             rows.append({**row, "dropped_on": row.get("dropped_on") or now})
     container = changes.to_stored(ObjectName(CONTAINER_TYPES[len(parts)], parts))
-    for stored, new in changes.created_in(container.parts) if container and not query["page"] else ():
-        if query["types"] in _LISTED_AS[new.kind.name]:
+    for stored, new in changes.created[container.parts].items() if container and not query["page"] else ():
+        if query["types"] in _LISTED_AS[new.kind.name] and like.search(changes.names[stored] or ""):
             rows += filter(None, [object_row(changes, stored, new)])
     return rows
+
+
+def _parse_literal(literal: str) -> str:
+    return literal[1:-1].replace("''", "'").replace("\\\\", "\\")
+
+
+def _like_pattern(literal: str) -> re.Pattern[str]:
+    """Return the regular expression for the pattern of SHOW ... LIKE, which ignores case. Callers select their rows."""
+    escaped = re.escape(_parse_literal(literal))
+    return re.compile(escaped.replace("%", ".*").replace("_", "."), re.IGNORECASE | re.DOTALL)
 
 
 def _stored_name(object_class: str, row: Row) -> ObjectName:

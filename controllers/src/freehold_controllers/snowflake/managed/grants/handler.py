@@ -243,11 +243,14 @@ class ResourcePlan:
         is about to go, so the cache may decide where it is needed.
         """
         deps, grantees = self.ctx.deps, set[str]()
+        foreign: dict[tuple[str | None, bool], list[tuple[Identity, Key]]] = {}
         for claimed in self.rules.values():
             if claimed.handle is None or is_in_effect(claimed.rule, self._managed.object):
                 continue
             identity, rule = claimed.handle.spec.identity.identity, claimed.rule
-            others = [each for each in deps.claim_index.may_overlap(identity) if _may_overlap(rule, *each)]
+            if (key := (identity.grantee_hash, identity.is_bulk)) not in foreign:
+                foreign[key] = [each for each in deps.claim_index.may_overlap(identity) if each[1] != rule.holder]
+            others = [(grant, holder) for grant, holder in foreign[key] if _may_overlap(rule, grant)]
             if not rule.declared:
                 needs_lock = bool(others) or rule.is_bulk
             else:
@@ -407,9 +410,9 @@ class ResourcePlan:
         return PlanResult(rows, reports.fingerprint([each.rule for each in declared], plan.account))
 
 
-def _may_overlap(rule: GrantRule, grant: Identity, holder: Key) -> bool:
-    """Return False for a rule of the same resource, and for the membership in another role. SYSADMIN has hundreds."""
-    if holder == rule.holder or not isinstance(grant.name, Binding):
+def _may_overlap(rule: GrantRule, grant: Identity) -> bool:
+    """Return False for the membership in another role. SYSADMIN has hundreds."""
+    if not isinstance(grant.name, Binding):
         return False
     return not any(each.type in ROLE_TYPES for each in rule.selectors) or Name(rule.prefix) in grant.name.elements
 

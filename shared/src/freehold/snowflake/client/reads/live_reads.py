@@ -7,7 +7,7 @@ with its own tag. As in `show_cache.py`, only callers with equal `ConnectionSett
 
 from __future__ import annotations
 
-from collections import OrderedDict
+from collections import OrderedDict, defaultdict
 from dataclasses import dataclass, field
 from functools import partial
 
@@ -50,6 +50,11 @@ class LiveReads:
         self._executor = executor
         self._latest: dict[_Key, _Batch] = {}
         self._sizes: OrderedDict[_Key, int] = OrderedDict()
+        self._earlier: defaultdict[_Key, set[Sql]] | None = None
+
+    def reuse_reads(self) -> None:
+        """From now on, count the earlier callers of a scope too, because a listing that was sent costs nothing."""
+        self._earlier = defaultdict(set)
 
     async def read(
         self, settings: ConnectionSettings, query: Sql, tag: QueryTag, scope: ShowScope | None = None
@@ -88,6 +93,11 @@ class LiveReads:
         batch.task = SharedTask(read, partial(self._finish, key, batch))
         return batch
 
+    def _count_distinct(self, key: _Key, batch: _Batch) -> int:
+        queries = set() if self._earlier is None else self._earlier[key]
+        queries.update(batch.queries)
+        return len(queries)
+
     def _finish(self, key: _Key, batch: _Batch) -> None:
         if self._latest.get(key) is batch:
             del self._latest[key]
@@ -100,7 +110,7 @@ class LiveReads:
 
         def choose() -> Statement:
             if batch.sent is None:
-                distinct = len(set(batch.queries))
+                distinct = self._count_distinct(key, batch)
                 is_cheaper = distinct > 1 and should_cache(scope, distinct, self._sizes.get(key))
                 batch.sent = listing if is_cheaper else batch.queries[0]
             return batch.sent, tag if len(batch.queries) == 1 else None

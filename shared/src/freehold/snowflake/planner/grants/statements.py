@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from freehold.base import sql
 from freehold.base.identity import Binding, namespace_class_of
@@ -125,22 +126,36 @@ class _OnAll:
         privileges = set(_privileges(steps))
         if not SECURABLES[grant.type].supports_all or not self.splits.by_object.isdisjoint(steps):
             return False
-        whole = (each for each in self._selectors(action, grantee) if each.selects_all(grant.type, container))
+        whole = (
+            each for each in self._selectors(action, grantee, container) if each.selects_all(grant.type, container)
+        )
         if not privileges.issubset(name for each in whole for name in each.privileges):
             return False
         if action.is_grant:
-            return not any(each.drifted for each in self.decisions)
+            return not self._has_drift
         listed, revoked = self.account.grants_of(grantee), {each.grant.canonical for each in steps}
         # A future grant that stays would give the privilege on a new object, which ON ALL must not revoke.
         nearby = (*listed.within(container), *(each for each in listed.within(container[:1]) if not each.parts[1:]))
         same = (each for each in nearby if namespace_class_of(each.type) == namespace_class_of(grant.type))
         return listed.complete and all(each.canonical in revoked for each in same if each.privilege in privileges)
 
-    def _selectors(self, action: Action, grantee: Grantee) -> Iterator[Selector]:
-        for each in self.decisions:
-            rule = each.rule
-            if rule.is_applied and rule.permitted and rule.grantee == grantee and rule.declared == action.is_grant:
-                yield from rule.permitted_selectors
+    def _selectors(self, action: Action, grantee: Grantee, container: Parts) -> Iterator[Selector]:
+        for depth in range(len(container) + 1):
+            yield from self._by_prefix.get((grantee, action.is_grant, container[:depth]), ())
+
+    @cached_property
+    def _by_prefix(self) -> Mapping[tuple[Grantee, bool, Parts], Sequence[Selector]]:
+        """The selectors of the applied and permitted rules, by grantee, `declared` and prefix."""
+        index = defaultdict[tuple[Grantee, bool, Parts], list[Selector]](list)
+        for rule in (each.rule for each in self.decisions):
+            if rule.is_applied and rule.permitted:
+                for each in rule.permitted_selectors:
+                    index[rule.grantee, rule.declared, each.prefix].append(each)
+        return index
+
+    @cached_property
+    def _has_drift(self) -> bool:
+        return any(each.drifted for each in self.decisions)
 
 
 def _privileges(steps: Iterable[Step]) -> tuple[str, ...]:

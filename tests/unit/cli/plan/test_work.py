@@ -1,0 +1,152 @@
+"""The work of large plans, in calls, statements and round trips."""
+
+from __future__ import annotations
+
+import asyncio
+import cProfile
+from bisect import bisect_left
+from typing import Any
+
+import pytest
+
+from freehold.base.clock import monotonic
+from freehold.base.sql import Sql
+from freehold.kube.objects import Key
+from freehold.snowflake.client.driver import StatementResult
+from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES
+from freehold_cli.plan.output import PlanAction
+from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
+from tests.harness.fakes.estate import Estate
+
+pytestmark = pytest.mark.slow
+
+Specs = dict[Key, dict[str, Any]]
+NAMESPACE = Key("Namespace", "", "n")
+ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+
+
+def new_estate() -> Estate:
+    privileges = "CREATE DATABASE, CREATE ROLE, MANAGE GRANTS, RESOLVE ALL"
+    return Estate(["CREATE ROLE R", f"GRANT {privileges} ON ACCOUNT TO ROLE R"])
+
+
+async def apply(estate: Estate, specs: Specs) -> None:
+    keys = [estate.apply(key.kind, key.name, spec) for key, spec in specs.items()]
+    await estate.reconcile(*keys)
+    while estate.errors and all(each.startswith("InProgress") for each in estate.errors.values()):
+        await estate.reconcile(*keys)
+    assert not estate.errors
+
+
+async def count_calls(estate: Estate, specs: Specs, expected: PlanAction) -> int:
+    """Return the number of calls of a plan with pruning, in which all resources have one action."""
+    with cProfile.Profile() as profile:
+        entries = await estate.plan(specs, prune=True)
+    assert {each.action for each in entries} == {expected}, {each.reason for each in entries}
+    return sum(each.callcount for each in profile.getstats())
+
+
+def role_access(estate: Estate, count: int) -> Specs:
+    """Create `count` tables, and return a RoleAccess with an entry for each."""
+    tables = [f"D.S{each // 10}.T{each}" for each in range(count)]
+    for each in ("ROLE A", "DATABASE D", *{f"SCHEMA {each.rpartition('.')[0]}" for each in tables}):
+        estate.sql(f"CREATE {each}", "R")
+    for each in tables:
+        estate.sql(f"CREATE TABLE {each} (A INT)", "R")
+    entries = [{"type": "TABLE", "name": each, "privileges": ["SELECT"]} for each in tables]
+    return {Key("RoleAccess", "n", "a"): {"roleName": "A", "objects": entries}}
+
+
+async def test_work_is_linear_in_the_entries_of_a_role_access() -> None:
+    async def calls(count: int) -> tuple[int, int]:
+        specs = role_access(estate := new_estate(), count)
+        new = await count_calls(estate, specs, PlanAction.CREATE)
+        await apply(estate, specs)
+        return new, await count_calls(estate, specs, PlanAction.NONE)
+
+    await calls(1)
+    ratios = [large / small for large, small in zip(await calls(400), await calls(100), strict=True)]
+    assert max(ratios) < 4.4, ratios
+
+
+def schemas(count: int) -> Specs:
+    """Return a database with `count` schemas, each with a sequence and a role that may use it."""
+    specs: Specs = {Key("Database", "n", "d"): {"name": "D"}}
+    for each in range(count):
+        in_database, use = {"databaseRef": {"name": "d"}}, [{"name": f"D.S{each}", "privileges": ["USAGE"]}]
+        specs[Key("Schema", "n", f"s{each}")] = {"name": f"S{each}", **in_database}
+        specs[Key("Sequence", "n", f"q{each}")] = {"name": "Q", "schemaRef": {"name": f"s{each}"}, **in_database}
+        specs[Key("AccountRole", "n", f"a{each}")] = {"name": f"A{each}"}
+        specs[Key("RoleAccess", "n", f"a{each}")] = {"roleRef": {"name": f"a{each}"}, "schemas": use}
+    return specs
+
+
+async def test_work_is_linear_in_the_number_of_creations_and_drops() -> None:
+    async def calls(count: int) -> tuple[int, int]:
+        estate, specs = new_estate(), schemas(count)
+        created = await count_calls(estate, specs, PlanAction.CREATE)
+        await apply(estate, specs)
+        return created, await count_calls(estate, {NAMESPACE: {}}, PlanAction.DROP)
+
+    await calls(1)
+    ratios = [large / small for large, small in zip(await calls(24), await calls(6), strict=True)]
+    assert max(ratios) < 4.4, ratios
+
+
+def tables_with_foreign_keys() -> Specs:
+    """Return 160 resources: a database, 3 schemas, and tables of which each references the one before it."""
+    specs: Specs = {Key("Database", "n", "d"): {"name": "D"}}
+    for each in range(3):
+        specs[Key("Schema", "n", f"s{each}")] = {"name": f"S{each}", "databaseRef": {"name": "d"}}
+    for each in range(156):
+        constraints: list[dict[str, Any]] = [{"name": "PK", "type": "PrimaryKey", "columns": ["ID"]}]
+        if each:
+            target = {"tableRef": {"name": f"t{each - 1}"}, "columns": ["ID"]}
+            constraints.append({"name": "FK", "type": "ForeignKey", "columns": ["ID"], "foreignKey": target})
+        specs[Key("Table", "n", f"t{each}")] = {
+            "name": f"T{each}",
+            "databaseRef": {"name": "d"},
+            "schemaRef": {"name": f"s{each % 3}"},
+            "columns": [{"name": "ID", "type": "NUMBER", "nullable": False}],
+            "constraints": constraints,
+        }
+    return specs
+
+
+async def send_times(estate: Estate, specs: Specs, expected: PlanAction, latency: float) -> list[float]:
+    """Return the virtual time at which a plan sends each statement, if each one takes `latency` seconds."""
+    times: list[float] = []
+
+    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
+        times.append(monotonic())
+        await asyncio.sleep(latency)
+        return await connection.execute(statement, tag)
+
+    def new_client(_installation: str, **options: Any) -> InterceptedClient:
+        return InterceptedClient(estate, execute, monotonic, **options)
+
+    entries = (await estate.whole_plan(specs, new_client)).entries
+    assert {each.action for each in entries} == {expected}, {each.reason for each in entries}
+    return times
+
+
+@pytest.mark.parametrize("action", [PlanAction.CREATE, PlanAction.ADOPT, PlanAction.NONE])
+async def test_reads_do_not_wait_for_the_order_of_foreign_keys(action: PlanAction) -> None:
+    estate, specs, latency = new_estate(), tables_with_foreign_keys(), 5.0
+    if action is not PlanAction.CREATE:
+        await apply(estate, specs)
+    if action is PlanAction.ADOPT:
+        estate.kube = new_estate().kube
+        specs = {key: each | ADOPT for key, each in specs.items()}
+    times = await send_times(estate, specs, action, latency)
+    round_trips = 1 + round((times[-1] - times[0]) / latency)
+    # The first term is the least number that the limit on concurrent resources allows.
+    assert round_trips <= len(times) / MAX_CONCURRENT_RESOURCES + 8, (round_trips, len(times))
+
+
+async def test_plan_uses_the_rate_limit_and_stays_within_it() -> None:
+    specs = {Key("Database", "n", f"d{each}"): {"name": f"D{each}"} for each in range(100)}
+    await apply(estate := new_estate(), specs)
+    times = await send_times(estate, specs, PlanAction.NONE, 0.35)
+    per_second = max(bisect_left(times, each + 1) - index for index, each in enumerate(times))
+    assert 45 <= per_second <= 50

@@ -135,7 +135,7 @@ class _PlanRun:
 
 def _plan(installation: Installation, environment: Mapping[str, str], exit_code: int, *options: str) -> _PlanRun:
     """Run `freehold plan`. Raise RuntimeError if it ends with another exit code."""
-    command = (BIN / "freehold", "plan", installation.allowed_hosts, *options)
+    command = (str(BIN / "freehold"), "plan", installation.allowed_hosts, *options)
     first, started, before = installation.emulator.sequence, time.monotonic(), os.times()
     result = subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, check=False)
     seconds, after = time.monotonic() - started, os.times()

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar
@@ -34,6 +35,20 @@ class Progress:
 
     def advance(self, step: str) -> None:
         """Record that one item of a step is done."""
+
+    @contextmanager
+    def single(self, step: str) -> Iterator[None]:
+        """Count the work within the context as one item of a step."""
+        self.add(step, 1)
+        yield
+        self.advance(step)
+
+    def each(self, step: str, items: Collection[T]) -> Iterator[T]:
+        """Yield the items as part of a step. One is done when the next is requested."""
+        self.add(step, len(items))
+        for item in items:
+            yield item
+            self.advance(step)
 
     async def map(self, step: str, read: Callable[[T], Awaitable[R]], items: Iterable[T]) -> list[R]:
         """Run `read` for the items concurrently, as part of a step. Return the results in order."""

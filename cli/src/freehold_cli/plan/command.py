@@ -26,6 +26,9 @@ from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold_cli import console
 from freehold_cli.console import EXIT_FAILURE
+from freehold_cli.importers.reader import Progress
+from freehold_cli.locations import Manifest
+from freehold_cli.login.progress import show_progress
 from freehold_cli.manifests import (
     RESOURCES_BY_KIND,
     InvalidManifest,
@@ -133,28 +136,18 @@ def plan_manifests(options: PlanOptions) -> None:
     if options.offline and (options.base or options.connection):
         raise console.fail("--base and --connection cannot be used with --offline")
     selected = _selected_risks(options)
-    read = partial(
-        read_manifests,
-        recursive=options.recursive,
-        namespace=options.namespace or context_namespace(options.context),
-        enforce_namespace=bool(options.namespace),
-    )
-    try:
-        may_be_empty = bool(options.base or options.selector or (options.prune and options.namespace))
-        manifests = read(options.files or (), options.kustomizations or (), allow_empty=may_be_empty)
-        base = read(*_split_kustomizations(options.base), allow_empty=True) if options.base else None
-    except ManifestError as error:
-        raise console.fail_all(error.errors) from error
-    warnings = [] if can_evaluate_cel() else [_NO_CEL]
-    if options.prune and not (options.namespace or options.selector):
-        warnings.append(_PARTIAL_PRUNE)
-    _warn_of_omissions(manifests, warnings, offline=options.offline)
-    if options.offline:
-        plan = Plan(plan_offline(manifests), unknowns=[_OFFLINE])
-    else:
-        from freehold_cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no Kubernetes client.
+    with show_progress(brief=True) as progress:
+        manifests, base = _read_input(options, progress)
+        warnings = [] if can_evaluate_cel() else [_NO_CEL]
+        if options.prune and not (options.namespace or options.selector):
+            warnings.append(_PARTIAL_PRUNE)
+        _warn_of_omissions(manifests, warnings, offline=options.offline)
+        if options.offline:
+            plan = Plan(plan_offline(manifests), unknowns=[_OFFLINE])
+        else:
+            from freehold_cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no client.
 
-        plan = plan_online(manifests, base, options)
+            plan = plan_online(manifests, base, options, progress)
     for each in plan.warnings:
         console.warning(each)
     review = Review(replace(plan, warnings=[*warnings, *plan.warnings]), options.verbose)
@@ -163,6 +156,29 @@ def plan_manifests(options: PlanOptions) -> None:
     for each in failures:
         console.error(each)
     raise typer.Exit(_exit_code(review, fails=bool(failures), offline=options.offline))
+
+
+def _read_input(options: PlanOptions, progress: Progress) -> tuple[list[Manifest], list[Manifest] | None]:
+    """Return the manifests, and the base manifests if there is a `--base`. Exit with 1 if a file is invalid."""
+
+    def read(files: Sequence[Path], kustomizations: Sequence[Path], *, allow_empty: bool) -> list[Manifest]:
+        with progress.single("Reading files"):
+            return read_manifests(
+                files,
+                kustomizations,
+                recursive=options.recursive,
+                namespace=namespace,
+                enforce_namespace=bool(options.namespace),
+                allow_empty=allow_empty,
+            )
+
+    namespace = options.namespace or context_namespace(options.context)
+    may_be_empty = bool(options.base or options.selector or (options.prune and options.namespace))
+    try:
+        manifests = read(options.files or (), options.kustomizations or (), allow_empty=may_be_empty)
+        return manifests, read(*_split_kustomizations(options.base), allow_empty=True) if options.base else None
+    except ManifestError as error:
+        raise console.fail_all(error.errors) from error
 
 
 def _selected_risks(options: PlanOptions) -> frozenset[Risk]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -23,6 +23,7 @@ from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli import console
 from freehold_cli.cluster import run_in_cluster
 from freehold_cli.console import EXIT_FAILURE
+from freehold_cli.importers.reader import Progress
 from freehold_cli.login.connections import ConnectionNotFound, load_connection
 from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, manifest_key
 from freehold_cli.options import PlanOptions
@@ -31,11 +32,14 @@ from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.manifests import check_manifest, plan_unread_kind
 from freehold_cli.plan.output import Plan
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
-from freehold_cli.plan.request import PlanRequest
+from freehold_cli.plan.request import READING_CLUSTER, PlanRequest
 
 
 def plan_online(
-    manifests: Sequence[Mapping[str, Any]], base: Sequence[Mapping[str, Any]] | None, options: PlanOptions
+    manifests: Sequence[Mapping[str, Any]],
+    base: Sequence[Mapping[str, Any]] | None,
+    options: PlanOptions,
+    progress: Progress,
 ) -> Plan:
     """Return the plan in a kubeconfig context, or without a kubeconfig in the account of a local connection.
 
@@ -49,6 +53,7 @@ def plan_online(
         selector=options.selector,
         namespace=options.namespace,
         connection=_load_connection(options.connection) if options.connection else None,
+        progress=progress,
     )
     # A kubeconfig that is broken must not lead to a plan that knows less.
     unconfigured = () if options.context or has_cluster() else ConfigException
@@ -80,11 +85,12 @@ async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan
             return apply_manifest(base[key], None) if key in base else None
         return await api.find(key) if key.kind in RESOURCES_BY_KIND else None
 
-    with console.err.status("checking the manifests"):
+    with request.progress.single(READING_CLUSTER) if cluster else nullcontext():
         await api.load((each.kind, each.namespace) for each in keys)
         stored = dict(zip(keys, await run_concurrently([partial(read, each) for each in keys]), strict=True))
-        changed = (pair for pair in zip(keys, request.manifests, strict=True) if pair[1] != base.get(pair[0]))
-        entries = [entry for key, each in changed if (entry := check_manifest(each, stored[key]))]
+    changed = [pair for pair in zip(keys, request.manifests, strict=True) if pair[1] != base.get(pair[0])]
+    checked = request.progress.each("Checking manifests", changed)
+    entries = [entry for key, each in checked if (entry := check_manifest(each, stored[key]))]
     rejected = {each.resource for each in entries}
     valid = [each for each in request.manifests if manifest_key(each) not in rejected]
     plan = Plan([])

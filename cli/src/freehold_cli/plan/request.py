@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from freehold.kube.objects import Key
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_cli.importers.reader import Progress
+
+READING_CLUSTER = "Reading the cluster"
+"""A step of the progress."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,3 +36,4 @@ class PlanRequest:
     selector: str | None = None
     namespace: str | None = None
     connection: ConnectionSettings | None = None
+    progress: Progress = field(default_factory=Progress)

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import os
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
 from freehold.api.access import Operation
-from freehold.base.clock import monotonic
 from freehold.catalog.conflicts import OwnerDetail
 from freehold.catalog.resolve import Provider
 from freehold.claims.model import CLAIM
@@ -31,7 +30,6 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSp
 from freehold.snowflake.provider.login_policy import account_name
 from freehold.snowflake.registry.declaration import Declaration, account_key, declarations
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
-from freehold_cli import console
 from freehold_cli.login.provider import LoginResolver
 from freehold_cli.login.registry import open_registry
 from freehold_cli.login.session import rate_limits
@@ -42,7 +40,7 @@ from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.logins import ConnectionLogins, ManifestLogins, PlanConnector, verify
 from freehold_cli.plan.manifests import UNPREDICTABLE, is_encrypted, overlay_secrets, plan_spec_change, plan_unread_kind
 from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, Risk, Unknown
-from freehold_cli.plan.request import PlanRequest
+from freehold_cli.plan.request import READING_CLUSTER, PlanRequest
 from freehold_cli.plan.secrets import PlanSecrets
 from freehold_cli.plan.snowflake import Manifests, SnowflakePlan
 from freehold_cli.standalone import Caches, standalone_dependencies
@@ -52,9 +50,6 @@ from freehold_controllers.snowflake.dry_run.reconciler import DryRun, DryRunGuar
 from freehold_controllers.snowflake.managed.context import provider_ref
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.registry.guard import RegistryOptions, RegistryRefused
-
-_LOG_INTERVAL_SECONDS = 10
-"""Time between two lines of progress if standard error is not a terminal, as in a pipeline."""
 
 _PRUNED_TYPES = (*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path, DATABASES, CLUSTERS)
 
@@ -70,7 +65,7 @@ _REMOVALS = frozenset({Risk.LOSES_ACCESS, Risk.DROPS_DATA, Risk.REMOVES_PROTECTI
 
 
 async def plan_snowflake(api: PlanApi, request: PlanRequest) -> Plan:
-    """Plan the Snowflake kinds, the ProviderConfigs and all deletions. Progress is shown on standard error.
+    """Plan the Snowflake kinds, the ProviderConfigs and all deletions.
 
     Raises:
         ApiError: The cluster cannot be read.
@@ -101,27 +96,26 @@ class _Session:
 
     async def plan(self) -> Plan:
         api, manifests, base = self.api, _of_snowflake(self.declared), _of_snowflake(self.base)
-        with console.err.status("reading the cluster"):
+        progress = self.request.progress
+        with progress.single(READING_CLUSTER) if api.cluster else nullcontext():
             removed = await self._load()
         logins = await self._apply_settings([*(Object(dict(each)) for each in manifests.values()), *removed])
         capped, now = self._lift_drop_limits(), api.server_time
         run, secrets = await self._start_dry_run(logins)
-        with _progress() as on_progress:
-            plan = SnowflakePlan(api, run, secrets, on_progress)
-            if api.cluster is None:
-                await self._assume(plan)
-            keys = {each.key for each in removed if each.kind in KINDS}
-            if self.request.base is not None and not self._changes_settings():
-                changed = await plan.select_changed(manifests, base, keys)
-                manifests = {key: each for key, each in manifests.items() if key in changed}
-            denied = {
-                *self.request.rejected,
-                *(each.resource for each in self.entries if each.action is PlanAction.DENY),
-            }
-            self.entries += _with_delays(await plan.plan(manifests, keys, denied, self.declared), capped, now)
+        plan = SnowflakePlan(api, run, secrets, progress)
+        if api.cluster is None:
+            await self._assume(plan)
+        keys = {each.key for each in removed if each.kind in KINDS}
+        if self.request.base is not None and not self._changes_settings():
+            changed = await plan.select_changed(manifests, base, keys)
+            manifests = {key: each for key, each in manifests.items() if key in changed}
+        denied = {
+            *self.request.rejected,
+            *(each.resource for each in self.entries if each.action is PlanAction.DENY),
+        }
+        self.entries += _with_delays(await plan.plan(manifests, keys, denied, self.declared), capped, now)
         self.unknowns += self._find_unknown_deletions(removed)
-        with console.err.status("comparing access"):
-            access, unknowns = await plan_access(self.snowflake, run, self.entries)
+        access, unknowns = await plan_access(self.snowflake, run, self.entries, progress)
         self.entries += (entry for each in removed if each.kind not in KINDS for entry in _plan_custom_deletion(each))
         return Plan(self.entries, self.warnings, [*self.unknowns, *plan.unknowns, *unknowns], access)
 
@@ -363,24 +357,6 @@ def _plan_custom_deletion(resource: Object) -> Iterator[PlanEntry]:
     elif revert := resource.spec.get("revert"):
         shown = {"spec": {"revert": revert}}
         yield PlanEntry(resource.key, "", PlanAction.DROP, reason=UNPREDICTABLE, manifest=shown, runs_script=True)
-
-
-@contextmanager
-def _progress() -> Iterator[Callable[[int, int], None]]:
-    """Show progress on standard error. Yields the function that takes the finished and the total number."""
-    logged_at = monotonic()
-
-    def update(done: int, total: int) -> None:
-        nonlocal logged_at
-        text = f"planning resources: {done:,} of {total:,}"
-        if console.err.is_terminal:
-            status.update(text)
-        elif monotonic() - logged_at >= _LOG_INTERVAL_SECONDS:
-            logged_at = monotonic()
-            console.err.print(text)
-
-    with console.err.status("planning resources") as status:
-        yield update
 
 
 def _pruned_namespaces(keys: Iterable[Key], namespace: str | None, selector: str | None) -> Sequence[str | None]:

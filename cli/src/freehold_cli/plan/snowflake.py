@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from freehold.admission.result import Cause, Finding, Severity
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
-from freehold.base.concurrency import run_concurrently
 from freehold.claims.model import CLAIM, Holder
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
@@ -20,12 +18,13 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import admit_change
+from freehold_cli.importers.reader import Progress
 from freehold_cli.manifests import apply_manifest, error_messages
 from freehold_cli.plan.checks import Findings, NameChecks, with_revocations
 from freehold_cli.plan.cluster import PlanApi, changed_fields, path_of
 from freehold_cli.plan.entries import Reconciled, with_order_notes
 from freehold_cli.plan.manifests import deny
-from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES, Scheduler, dependencies, rank
+from freehold_cli.plan.order import Scheduler, dependencies, rank
 from freehold_cli.plan.output import PlanAction, PlanEntry, Risk, Unknown
 from freehold_cli.plan.secrets import PlanSecrets
 from freehold_controllers.common.dependencies import holder_key
@@ -34,7 +33,7 @@ from freehold_controllers.snowflake.dry_run import assumed
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun, Outcome
 from freehold_controllers.snowflake.managed.context import provider_ref
 
-T = TypeVar("T")
+_READING, _PLANNING = "Reading objects", "Planning resources"
 
 Manifests = Mapping[Key, Mapping[str, Any]]
 
@@ -46,13 +45,10 @@ class SnowflakePlan:
         unknowns: What the plan cannot know.
     """
 
-    def __init__(
-        self, api: PlanApi, run: DryRun, secrets: PlanSecrets, on_progress: Callable[[int, int], None]
-    ) -> None:
-        """`on_progress` gets the number of resources that were reconciled, and their total so far."""
+    def __init__(self, api: PlanApi, run: DryRun, secrets: PlanSecrets, progress: Progress) -> None:
         self.unknowns: list[Unknown] = []
         self._api, self._run, self._deps, self._secrets = api, run, run.deps, secrets
-        self._on_progress = on_progress
+        self._progress = progress
         self._scheduler = Scheduler(api, run, self._reconcile)
         self._stored: dict[Key, Object | None] = {}
         self._denied: dict[Key, PlanEntry] = {}
@@ -68,7 +64,7 @@ class SnowflakePlan:
     async def assume_applied(self, base: Manifests, secrets: PlanSecrets) -> None:
         """Store the base manifests as if they had been applied with these Secrets. This stands in for a cluster."""
         resources = [self._api.store_manifest(each, None) for each in base.values()]
-        for each in resources:
+        for each in self._progress.each("Applying the base manifests", resources):
             self._base[each.key] = self._api.store(await assumed.assume_applied(self._deps, each))
         self._base_secrets, self._adopts_all = secrets, False
 
@@ -103,14 +99,15 @@ class SnowflakePlan:
         """
         for key in (*manifests, *removed):
             self._stored[key] = await self._api.find(key)
-        await _for_each(self._read_ahead, [key for key, each in self._stored.items() if each])
+        await self._read_all_ahead([key for key, each in self._stored.items() if each])
         roles = {role for key in self._stored for role in self._find_revoking_roles(key)}
         self._held = {key: self._deps.claim_index.held_by(_holder(each)) for key, each in self._stored.items() if each}
         await self._apply(manifests, denied)
         for each in filter(None, [await self._api.find(key) for key in removed]):
             self._api.request_deletion(each)
         admitted = [key for key in self._stored if key not in self._denied]
-        await _for_each(self._read_ahead, admitted)
+        await self._read_all_ahead(admitted)
+        self._progress.add(_PLANNING, len(admitted))
         # A spec that has the new name of another object is only valid once that is renamed.
         await self._scheduler.run([key for key in admitted if _is_renamed(self._stored[key], manifests.get(key))])
         await self._scheduler.run(key for key in admitted if key not in self._scheduler.outcomes)
@@ -133,9 +130,8 @@ class SnowflakePlan:
         """Store all manifests, so that their order does not matter. Then take back those that the webhook denies."""
         applied = [self._api.store_manifest(each, await self._api.find(key)) for key, each in manifests.items()]
         # Of two resources that declare one object, a stored one has precedence.
-        for resource in sorted(
-            applied, key=lambda each: (not self._stored[each.key], rank(each.kind, False), each.key)
-        ):
+        applied.sort(key=lambda each: (not self._stored[each.key], rank(each.kind, False), each.key))
+        for resource in self._progress.each("Checking admission", applied):
             key, stored = resource.key, self._stored[resource.key]
             if cause := next((each for each in dependencies(resource) if each in denied), None) if denied else None:
                 self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
@@ -167,6 +163,9 @@ class SnowflakePlan:
 
     # --- Reconcile ---
 
+    async def _read_all_ahead(self, keys: Iterable[Key]) -> None:
+        await self._progress.map(_READING, self._read_ahead, [each for each in keys if each not in self._is_listed])
+
     async def _read_ahead(self, key: Key) -> None:
         """Observe the objects of a resource once. For a base manifest, this completes its claims and its status."""
         if key in self._is_listed or (resource := await self._api.find(key)) is None:
@@ -187,6 +186,8 @@ class SnowflakePlan:
             await self._mark_ready(resource)
             return Outcome()
         if key not in outcomes:
+            if key not in self._stored or key in self._denied:
+                self._progress.add(_PLANNING, 1)
             await self._read_ahead(key)
             await self._stand_in_for_unread(key)
         if not self._is_listed.get(key, True) and not resource.deleting:
@@ -197,7 +198,8 @@ class SnowflakePlan:
             outcome = await self._skip(key)
         elif outcome.blocked and await self._complete_assumptions(resource):
             outcome = await self._run.run(key, not_before)
-        self._on_progress(len(outcomes) + (key not in outcomes), len({*self._stored, *outcomes}) - len(self._denied))
+        if key not in outcomes:
+            self._progress.advance(_PLANNING)
         return outcome
 
     async def _stand_in_for_unread(self, key: Key) -> None:
@@ -232,7 +234,7 @@ class SnowflakePlan:
         tracked = (claims.get(("", each.name)) for each in self._deps.tracker.dependencies_of(key))
         holders = [each for each in map(holder_key, filter(None, tracked)) if each in self._base]
         incomplete = [each for each in holders if each not in self._is_listed]
-        await _for_each(self._read_ahead, incomplete)
+        await self._read_all_ahead(incomplete)
         return bool(incomplete)
 
     async def _is_unreadable(self, resource: Object, outcome: Outcome) -> bool:
@@ -304,7 +306,7 @@ class SnowflakePlan:
             if outcome or entry.is_notable:
                 entries.append(entry)
 
-        await _for_each(add, [key for key in resources if key not in self._denied])
+        await self._progress.map("Checking names", add, [key for key in resources if key not in self._denied])
         self.unknowns.sort(key=lambda each: each.message)
         return entries
 
@@ -379,10 +381,6 @@ class SnowflakePlan:
             return entry
         located = deny(manifest, [entry.reason])
         return replace(entry, reason=located.reason, errors=located.errors)
-
-
-async def _for_each(operation: Callable[[T], Awaitable[None]], items: Iterable[T]) -> None:
-    await run_concurrently([partial(operation, each) for each in items], limit=MAX_CONCURRENT_RESOURCES)
 
 
 def _version(resource: Object) -> object:

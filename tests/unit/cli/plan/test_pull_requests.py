@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import base64
+import re
 from collections import Counter
 from collections.abc import Sequence
 from typing import Any
@@ -11,6 +12,7 @@ from typing import Any
 import orjson
 import pytest
 import yaml
+from rich.console import Console
 
 from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
@@ -20,6 +22,8 @@ from freehold.kube.objects import NAMESPACES, SECRETS, Key
 from freehold.postgres.api.common import CLUSTERS, DATABASES
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
+from freehold_cli import console
+from freehold_cli.login import progress
 from freehold_cli.main import app
 from freehold_cli.plan import session
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
@@ -181,12 +185,32 @@ def test_sql_statement_counts_as_a_destructive_change(rig: ReconcilerRig) -> Non
     assert actions([SECRET], "--prune") == {"x": "drop"}
 
 
+STEPS = (
+    *("Reading files", "Reading the cluster", "Checking manifests"),
+    *("Checking admission", "Reading objects", "Planning resources", "Checking names"),
+)
+
+
+def progress_of_plan() -> str:
+    """Return the standard error of the plan of a new database and its schema."""
+    text = yaml.safe_dump_all({"apiVersion": "snowflake.freehold.dev/v1alpha1", **each} for each in (DATABASE, SCHEMA))
+    return RUNNER.invoke(app, ["plan", "-f", "-", "-n", "n"], input=text).stderr
+
+
 @pytest.mark.usefixtures("rig")
 def test_progress_is_logged_without_a_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(session, "_LOG_INTERVAL_SECONDS", 0)
-    text = yaml.safe_dump({"apiVersion": "snowflake.freehold.dev/v1alpha1", **DATABASE})
-    result = RUNNER.invoke(app, ["plan", "-f", "-", "-n", "n"], input=text)
-    assert result.stderr == "planning resources: 1 of 1\n"
+    assert progress_of_plan() == ""
+    monkeypatch.setattr(progress, "_LOG_INTERVAL_SECONDS", 0)
+    last_counts = dict(each.split(": ") for each in progress_of_plan().splitlines())
+    assert last_counts == {**dict.fromkeys(STEPS, "2 of 2"), "Reading files": "1 of 1"}
+
+
+@pytest.mark.usefixtures("rig")
+def test_progress_is_shown_as_bars_on_a_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
+    terminal = Console(stderr=True, force_terminal=True, force_interactive=True, color_system=None, _environ={})
+    monkeypatch.setattr(console, "err", terminal)
+    shown = progress_of_plan()
+    assert [each for each in STEPS if not re.search(rf"{each} +━+ (\d)/\1", shown)] == []
 
 
 @pytest.mark.slow

@@ -42,8 +42,8 @@ _FEW_USERS = 16
 class AccessReader:
     """Adds listings to the changes of one account. `listings` records those that are incomplete."""
 
-    def __init__(self, grants: ChangedGrants, listings: GrantReader) -> None:
-        self._grants, self._listings, self._progress = grants, listings, Progress()
+    def __init__(self, grants: ChangedGrants, listings: GrantReader, progress: Progress) -> None:
+        self._grants, self._listings, self._progress = grants, listings, progress
         self._members: dict[Principal, list[HeldGrant]] = {}
         self._objects: set[Grant] = set()
         self._roles_below: set[Principal] = set()

@@ -15,6 +15,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_cli.importers.access.listing import GrantReader
+from freehold_cli.importers.reader import Progress
 from freehold_cli.plan.access.grants import ChangedGrants, is_new
 from freehold_cli.plan.access.lines import build_lines
 from freehold_cli.plan.access.reader import AccessReader
@@ -36,7 +37,7 @@ class _Account:
 
 
 async def plan_access(
-    snowflake: SnowflakeClient, run: DryRun, entries: Iterable[PlanEntry]
+    snowflake: SnowflakeClient, run: DryRun, entries: Iterable[PlanEntry], progress: Progress
 ) -> tuple[list[AccessChange], list[Unknown]]:
     """Return the change in effective access, and what may be missing from it. `snowflake` reads the real accounts."""
     accounts = defaultdict[str, _Account](_Account)
@@ -51,7 +52,7 @@ async def plan_access(
     lines, unknowns = list[AccessChange](), list[Unknown]()
     for name, account in sorted(accounts.items()):
         grants = ChangedGrants(run.snowflake.changes(next(iter(account.logins))), account.effects, account.roles)
-        problems = await _read(snowflake, account.logins, grants)
+        problems = await _read(snowflake, account.logins, grants, progress)
         suffix = f" (account {name})" if len(accounts) > 1 else ""
         lines += (replace(each, summary=each.summary + suffix) for each in _compare(grants))
         if len(problems) > _MAX_PROBLEMS:
@@ -60,7 +61,9 @@ async def plan_access(
     return lines, unknowns
 
 
-async def _read(snowflake: SnowflakeClient, logins: Iterable[ConnectionSettings], grants: ChangedGrants) -> list[str]:
+async def _read(
+    snowflake: SnowflakeClient, logins: Iterable[ConnectionSettings], grants: ChangedGrants, progress: Progress
+) -> list[str]:
     """Add the listings to the changes. Return a sentence for each reason that they are incomplete."""
     if not grants.may_change_access():
         return []
@@ -68,7 +71,7 @@ async def _read(snowflake: SnowflakeClient, logins: Iterable[ConnectionSettings]
         seeing = [each for each in logins if await snowflake.can_see_all_objects(each, TAG)]
         settings = (seeing or list(logins))[0]
         listings = GrantReader(partial(snowflake.query, settings, tag=TAG), settings.role or "of the login")
-        await AccessReader(grants, listings).read()
+        await AccessReader(grants, listings, progress).read()
     except SnowflakeError as error:
         grants.assume_revoked_existed()
         return [str(error)]

@@ -125,6 +125,14 @@ async def test_large_result_is_downloaded_from_the_storage_host_of_the_account(c
         assert len(emulator.journal.statements("ALLOWLIST")) == 1
 
 
+async def test_no_download_fails_if_the_storage_host_is_looked_up_at_login(certificate: Certificate) -> None:
+    async with running(certificate, roles=MANY_ROLES, statements=SEE_ALL) as (emulator, client, settings):
+        client.find_storage_at_login()
+        for each in (settings, settings.with_context(replace(settings.context, warehouse="W"))):
+            assert len(await client.query(each, SHOW_MANY, TAG)) == INLINE_ROWS + 5
+        assert [len(emulator.journal.statements(each)) for each in ("ALLOWLIST", SHOW_MANY.text)] == [1, 2]
+
+
 async def test_storage_host_outside_the_allowed_hosts_is_named_and_not_used(certificate: Certificate) -> None:
     async with running(certificate, "internal.test", roles=MANY_ROLES, statements=SEE_ALL) as (_, client, settings):
         with pytest.raises(SnowflakeError, match=r"internal\.test.*allowedHosts"):

@@ -73,6 +73,7 @@ async def plan_snowflake(api: PlanApi, request: PlanRequest) -> Plan:
     limiter = RateLimiter()
     async with SnowflakeClient("freehold-plan", rate_limiter=limiter) as snowflake:
         snowflake.reuse_reads()
+        snowflake.find_storage_at_login()
         return await _Session(api, request, snowflake, limiter).plan()
 
 
@@ -224,7 +225,10 @@ class _Session:
         connection = self.request.connection
         manifest, before = self.declared.get(key) or self.base.get(key), self.base.get(key)
         if manifest is None:
-            spec: dict[str, Any] = {"account": connection.account if connection else "", "authenticationType": "KeyPair"}
+            spec: dict[str, Any] = {
+                "account": connection.account if connection else "",
+                "authenticationType": "KeyPair",
+            }
             spec |= _ALLOWS_ALL if any(each != key.namespace for each in namespaces) else {}
             self.assumed_configs.add(key)
             manifest = {"kind": key.kind, "metadata": {"name": key.name, "namespace": key.namespace}, "spec": spec}

@@ -157,6 +157,7 @@ class SnowflakeClient:
         self._large_roles: set[str] = set()
         self._reused_since: float | None = None
         self._storage_hosts: dict[str, set[str]] = {}
+        self._finds_storage = False
         metrics.SESSIONS.set_callback(self._pool.session_counts)
         metrics.BREAKER_STATE.set_callback(
             lambda: [((provider,), state) for provider, state in self.breakers.states.items()]
@@ -173,6 +174,14 @@ class SnowflakeClient:
         self._executor.reuse_reads()
         self._live_reads.reuse_reads()
         self._reused_since = self._clock()
+
+    def find_storage_at_login(self) -> None:
+        """From now on, look up the storage hosts of large results at the first login of each provider.
+
+        Otherwise they are looked up after a download has failed. The driver first retries each one for about ten
+        seconds, which is too long for a command.
+        """
+        self._finds_storage = True
 
     def view(self, settings: ConnectionSettings) -> Hashable:
         """Return the key under which the results of a login may be shared. A dry run sees other ones."""
@@ -588,8 +597,13 @@ class SnowflakeClient:
         async with self._login_guard.attempt(settings):
             with metrics.track_login():
                 timeout = self._effective_timeout(settings, self._statement_timeout)
-                storage_hosts = self._storage_hosts.setdefault(settings.provider, set())
-                return await Session.open(replace(settings, storage_hosts=storage_hosts), tag, timeout, self._fence)
+                is_first = settings.provider not in self._storage_hosts
+                settings = replace(settings, storage_hosts=self._storage_hosts.setdefault(settings.provider, set()))
+                session = await Session.open(settings, tag, timeout, self._fence)
+                if self._finds_storage and is_first and await session.connection.find_storage():
+                    await session.connection.close()
+                    return await Session.open(settings, tag, timeout, self._fence)
+                return session
 
     def _effective_timeout(self, settings: ConnectionSettings, timeout: timedelta) -> timedelta:
         # A replica that takes over from a failed process waits only as long as that process's statements may run.

@@ -383,13 +383,23 @@ class Connection:
 
     async def _explain_failed_download(self, statement: Sql) -> SnowflakeError:
         """Look up the storage hosts, which the driver's error omits. End the session if a new one can reach more."""
-        rows: tuple[Row, ...] = ()
-        # An error of this query must not be taken for the outcome of the statement.
-        with contextlib.suppress(SnowflakeError):
-            rows = () if statement is _ALLOWLIST_QUERY else (await self.execute(_ALLOWLIST_QUERY)).rows
-        error = self._storage.update(str(rows[0]["hosts"]) if rows else "")
+        error = self._storage.update("" if statement is _ALLOWLIST_QUERY else await self._read_allowlist())
         self.lost = self.lost or error.error_class is ErrorClass.SESSION
         return error
+
+    async def find_storage(self) -> bool:
+        """Look up the storage hosts. Return True if one of them can be reached only after a new login."""
+        direct = list(_direct_hosts(self._storage.settings))
+        domains = tuple(each for each in direct if each.startswith("."))
+        self._storage.update(await self._read_allowlist())
+        return any(each not in direct and not each.endswith(domains) for each in self._storage.settings.storage_hosts)
+
+    async def _read_allowlist(self) -> str:
+        """Return the result of SYSTEM$ALLOWLIST(), or "". Its error must not be taken for that of another statement."""
+        rows: tuple[Row, ...] = ()
+        with contextlib.suppress(SnowflakeError):
+            rows = (await self.execute(_ALLOWLIST_QUERY)).rows
+        return str(rows[0]["hosts"]) if rows else ""
 
     async def close(self) -> None:
         """Log out, ignoring failures. The server eventually ends an abandoned session."""

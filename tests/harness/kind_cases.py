@@ -1,4 +1,4 @@
-"""Specs, targets and SHOW results of the YAML test cases of the kinds."""
+"""Specs, targets, statements and SHOW results of the YAML test cases of the kinds."""
 
 from __future__ import annotations
 
@@ -11,14 +11,22 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.grants.access_entries import Inventory
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import find_secret_references, with_secret_values
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader
 from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import statements
 from freehold.snowflake.planner.grants.listings import GranteeGrants
 from freehold.snowflake.planner.grants.rule import parse_rule
+from freehold.snowflake.planner.simulate import (
+    FinalDecision,
+    create_or_alter_statement,
+    plan_create,
+    statements_after_update,
+)
+from freehold.snowflake.planner.state import Absence, Create, ReconcileInput, Recreate, Update
 
 
 def case_spec(kind: Kind, case: dict[str, Any]) -> Any:
@@ -29,6 +37,28 @@ def case_spec(kind: Kind, case: dict[str, Any]) -> Any:
         each: build_secret_input(each, secrets[each.name][each.key], "uid") for each in find_secret_references(spec)
     }
     return with_secret_values(spec, inputs)
+
+
+def decided_statements(
+    subject: ReconcileInput, decision: FinalDecision, observed: Observation | Absence
+) -> Sequence[Sql]:
+    """Return the statements that implement a decision."""
+    kind, target, spec = subject.kind, subject.target, subject.spec
+    match decision, observed:
+        case Recreate(), _ if kind.can_replace:
+            return [kind.build_replace(target, spec), *plan_create(kind, target, spec)[1:]]
+        case ((Create() | Recreate()), _):
+            row = observed.row if isinstance(observed, Observation) else None
+            drops = [kind.build_drop(target, row)] if isinstance(decision, Recreate) else []
+            return [*drops, *plan_create(kind, target, spec)]
+        case Update() as update, Observation() as observation:
+            if statement := create_or_alter_statement(kind, target, spec, observation, update):
+                steps = statements.build_redefinition(kind, target, observation, update.diffs, statement)
+            else:
+                steps = statements.build_alter(kind, target, spec, observation, update.diffs)
+            sent = [each.statement for each in steps if not each.undo]
+            return [*sent, *statements_after_update(subject, observation, update)]
+    return []
 
 
 def case_targets(kind: Kind, spec: Any) -> list[Target]:

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Mapping
+from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
-
-from pydantic.alias_generators import to_camel
 
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Identity, Name
@@ -15,7 +12,6 @@ from freehold.claims.renames import NameChange, earlier_identities, with_contain
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import spec_fields
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.planner import hashes
@@ -81,53 +77,9 @@ async def _renames_since(store: ClaimStore, named: Identity, time: datetime) -> 
     return changes
 
 
-def changed_objects(
-    old: SnowflakeSpec, new: SnowflakeSpec, old_identity: Identity, new_identity: Identity
-) -> dict[str, tuple[Identity, Identity]]:
-    """Return the old and new object for each field path that names another object of the same type in `new`.
-
-    The identities are those of the two specs. They complete the names that default to the resource's own schema.
-    """
-    before = dict(_objects_in_schema(old, old_identity))
-    pairs = ((path, before.get(path), after) for path, after in _objects_in_schema(new, new_identity))
-    return {path: (a, b) for path, a, b in pairs if a and a != b and a.namespace_class == b.namespace_class}
-
-
 def with_container_names(spec: SnowflakeSpec, identity: Identity) -> SnowflakeSpec:
     """Return a spec with the names that its references to a database and a schema have in the resource's identity."""
     if not isinstance(spec, InSchemaSpec):
         return spec
     database, schema = spec.database_name or identity.parts[0], spec.schema_name or identity.parts[1]
     return spec.model_copy(update={"database_name": database, "schema_name": schema})
-
-
-def _objects_in_schema(spec: SnowflakeSpec, identity: Identity) -> list[tuple[str, Identity]]:
-    if isinstance(spec, InSchemaSpec):
-        spec = spec.model_copy(update={"database_name": identity.parts[0], "schema_name": identity.parts[1]})
-    return objects_by_field(spec, identity.account)
-
-
-def with_old_values(old: SnowflakeSpec, new: SnowflakeSpec, paths: Collection[str]) -> SnowflakeSpec:
-    """Return `new` with the values that `old` has at the field paths, and in the fields that name their containers."""
-    containers = [
-        to_camel(container)
-        for each in spec_fields(type(new))
-        if each.property.reference and to_camel(each.property.resolves_to or "") in paths
-        for container in each.property.reference.container_fields
-    ]
-    before, after = (each.model_dump(by_alias=True, exclude_unset=True) for each in (old, new))
-    return type(new).model_validate(_merge("", before, after, {*paths, *containers}))
-
-
-def _merge(path: str, old: Any, new: Any, paths: Container[str]) -> Any:
-    if path in paths:
-        return old
-    if isinstance(old, Mapping) and isinstance(new, Mapping):
-        prefix = f"{path}." if path else ""
-        return {
-            key: _merge(f"{prefix}{key}", old[key], each, paths) if key in old else each for key, each in new.items()
-        }
-    if isinstance(old, list) and isinstance(new, list):
-        merged = [_merge(f"{path}[{index}]", *pair, paths) for index, pair in enumerate(zip(old, new, strict=False))]
-        return [*merged, *new[len(old) :]]
-    return new

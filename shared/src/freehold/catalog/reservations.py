@@ -104,18 +104,18 @@ class Reserved:
         return tracked and {name: each for name, each in tracked.items() if name not in self.ceded}
 
 
-async def reserve(store: ClaimStore, wanted: Wanted, requester: Requester, *, dry_run: bool = False) -> Reserved:
+async def reserve(store: ClaimStore, wanted: Wanted, requester: Requester) -> Reserved:
     """Acquire all declared reservations or none, and then those of removed fields. Raises `ApiError`."""
     declared, tracked = wanted.declared, wanted.tracked
     missing, foreign = await without_held(store, declared.values())
-    outcome = await acquire_all(store, [*missing, *foreign], requester, dry_run=dry_run)
+    outcome = await acquire_all(store, [*missing, *foreign], requester)
     for result in outcome if isinstance(outcome, tuple) else (outcome,):
         if not isinstance(result, Acquired):
             return Reserved(failure=result)
     ceded = set()
     removed = (each for each in tracked.values() if each.name not in declared)
     for each in chain(*await without_held(store, removed)):
-        if not isinstance(result := await acquire(store, each, requester, dry_run=dry_run), Acquired):
+        if not isinstance(result := await acquire(store, each, requester), Acquired):
             if isinstance(result, HolderUnknown) or not is_separate(result.claim.spec.holder):
                 return Reserved(failure=result)
             ceded.add(each.name)

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import cast
 
 from pydantic import ValidationError
@@ -17,10 +18,10 @@ from freehold.admission.validate import permission_error, reference_error
 from freehold.api.common import Condition, ResourceRef, SecretKeyReference
 from freehold.api.reasons import OBJECT_LOST, Reason
 from freehold.base.identity import Binding, Identity, Name
+from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
-from freehold.catalog.prepare import PreparedSpec, PrepareError, prepare_spec
 from freehold.catalog.registry import DeclaredKind
-from freehold.catalog.resolve import Resolved, Unresolved, resolve_provider
+from freehold.catalog.resolve import Resolved, Unresolved, resolve, resolve_provider
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.getter import ResourceGetter
@@ -31,13 +32,21 @@ from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.harms import FoundDependents, Harm
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.references import find_references, find_secret_references
+from freehold.snowflake.model.references import (
+    find_references,
+    find_secret_references,
+    with_resolved_names,
+    with_secret_values,
+)
 from freehold.snowflake.model.secrets import SecretInput, build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import reference_verbs
 from freehold.snowflake.observer.dependents import find_dependents
 from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.diff import required_detail_queries
 from freehold.snowflake.planner.state import matches_ownership
+from freehold.snowflake.planner.validation import validate_resolved_references
 from freehold.snowflake.tenancy import consent
 from freehold.snowflake.tenancy.request import AccessRequest, field_path
 from freehold_controllers.common.errors import ReconcileError
@@ -46,6 +55,18 @@ from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, Condi
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, record_read
 from freehold_controllers.snowflake.managed.external import ExternalClient
+
+
+@dataclass(frozen=True, slots=True)
+class PreparedSpec:
+    """A spec that is ready for planning, with the names of referenced objects and the values of Secrets filled in.
+
+    `field_hashes` cover the resolved values.
+    """
+
+    spec: SnowflakeSpec
+    field_hashes: Mapping[str, str]
+    detail_queries: frozenset[str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,39 +112,48 @@ async def resolve_dependencies(
             account, or has a name that is invalid for the field. Or a Secret or key is missing or unusable, in which
             case the values applied earlier stay in effect.
     """
-    reader = _DependencyReader(managed, account, get, secrets)
-    try:
-        return await prepare_spec(managed.kind, managed.object.namespace, managed.spec, tracked, reader)
-    except PrepareError as error:
-        if error.reason is Reason.DEPENDENCY_NOT_READY:
-            raise unresolved_error(str(error)) from None
-        raise ReconcileError(error.reason, str(error)) from None
-
-
-@dataclass(frozen=True, slots=True)
-class _DependencyReader:
-    """The controller's `DependencyReader`, which waits for referenced resources to be Ready."""
-
-    managed: ManagedResource
-    account: str
-    get: ResourceGetter
-    secrets: SecretCache
-
-    async def read_referenced(self, ref: ResourceRef) -> Object:
-        # A self-reference needs only the name. Waiting for its own readiness would deadlock.
-        if _reference_key(ref) == self.managed.key:
-            return self.managed.object
-        return await _get_ready_dependency(self.managed, ref, self.account, self.get)
-
-    async def read_secret(self, reference: SecretKeyReference) -> SecretInput:
-        namespace = self.managed.object.namespace
+    kind, spec = managed.kind, managed.spec
+    references = await without_blocking(partial(find_references, spec, managed.object.namespace), spec)
+    if names := {ref.field: await _read_name(managed, ref, account, get) for ref in references}:
+        spec = with_resolved_names(spec, names)
+        if errors := validate_resolved_references(kind, spec):
+            raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
+    # An observe-only resource sends nothing, so it reads no Secrets.
+    used = () if spec.management_policies.observe_only else find_secret_references(spec)
+    if values := {each: await _read_secret(managed, each, secrets) for each in used}:
         try:
-            secret = await self.secrets.read(self.managed.key, namespace, reference.name)
-            record_read(Key(SECRETS.kind, namespace, reference.name), secret.partial)
-            text = SecretValues(namespace, secret.data).text(reference)
-        except ConfigurationError as error:
+            spec = with_secret_values(spec, values)
+        except ValueError as error:
             raise unresolved_error(str(error)) from None
-        return build_secret_input(reference, text, secret.partial.uid if secret.partial else "")
+    field_hashes = await without_blocking(partial(hashes.field_hashes, kind, spec), spec)
+    queries = await without_blocking(partial(required_detail_queries, kind, spec, tracked), spec)
+    return PreparedSpec(spec, field_hashes, queries)
+
+
+async def _read_name(managed: ManagedResource, ref: ResourceRef, account: str, get: ResourceGetter) -> tuple[str, ...]:
+    """Return the name parts of the object of a referenced resource."""
+    if _reference_key(ref) == managed.key:
+        # A self-reference needs only the name. Waiting for its own readiness would deadlock.
+        resource = managed.object
+    else:
+        resource = await _get_ready_dependency(managed, ref, account, get)
+    kind = KINDS[ref.kind]
+    spec = await without_blocking(partial(kind.spec.model_validate, resource.spec), resource.spec)
+    outcome = await resolve(kind, ref.namespace, spec, get)
+    if isinstance(outcome, Unresolved):
+        raise unresolved_error(str(outcome))
+    return outcome.parts
+
+
+async def _read_secret(managed: ManagedResource, reference: SecretKeyReference, secrets: SecretCache) -> SecretInput:
+    namespace = managed.object.namespace
+    try:
+        secret = await secrets.read(managed.key, namespace, reference.name)
+        record_read(Key(SECRETS.kind, namespace, reference.name), secret.partial)
+        text = SecretValues(namespace, secret.data).text(reference)
+    except ConfigurationError as error:
+        raise unresolved_error(str(error)) from None
+    return build_secret_input(reference, text, secret.partial.uid if secret.partial else "")
 
 
 def reference_conditions(managed: ManagedResource) -> ConditionUpdates:

@@ -1,4 +1,4 @@
-"""Pure simulation of a reconcile, which applies claim updates in memory instead of writing them."""
+"""Predicts the later steps of a reconcile, for which it would first write a claim or observe the object again."""
 
 from __future__ import annotations
 
@@ -51,28 +51,6 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
     if isinstance(decision, Observe | RecordOwnership | ClearIntent):
         raise TypeError(f"unexpected decision {decision} for {subject}, which is already observed and claimed")
     return subject, decision
-
-
-def plan_statements(
-    subject: ReconcileInput, decision: FinalDecision, observed: Observation | Absence, *, force: bool = False
-) -> Sequence[Sql]:
-    """Return the statements that implement a decision. `force` drops the object with all its contents."""
-    kind, target, spec = subject.kind, subject.target, subject.spec
-    match decision, observed:
-        case Recreate(), _ if kind.can_replace:
-            return [kind.build_replace(target, spec), *plan_create(kind, target, spec)[1:]]
-        case ((Create() | Recreate()), _):
-            row = observed.row if isinstance(observed, Observation) else None
-            drops = [kind.build_drop(target, row, force=force)] if isinstance(decision, Recreate) else []
-            return [*drops, *plan_create(kind, target, spec)]
-        case Update() as update, Observation() as observation:
-            if statement := create_or_alter_statement(kind, target, spec, observation, update):
-                steps = statements.build_redefinition(kind, target, observation, update.diffs, statement)
-            else:
-                steps = statements.build_alter(kind, target, spec, observation, update.diffs)
-            sent = [each.statement for each in steps if not each.undo]
-            return [*sent, *statements_after_update(subject, observation, update)]
-    return []
 
 
 def plan_create(kind: Kind, target: Target, spec: SnowflakeSpec) -> Sequence[Sql]:

@@ -54,12 +54,12 @@ from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, O
 from freehold.snowflake.planner.grants.reports import find_problems
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.statements import build_statements, exact_steps, offline_statements
-from freehold.snowflake.planner.simulate import plan_statements, simulate
+from freehold.snowflake.planner.simulate import simulate
 from freehold.snowflake.planner.state import Absence, Drop, ReconcileInput
 from freehold.snowflake.planner.statements import build_alter, build_create_or_alter
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
-from tests.harness.kind_cases import RecordedRows, case_spec, case_targets
+from tests.harness.kind_cases import RecordedRows, case_spec, case_targets, decided_statements
 
 TYPES = load()
 """Object types of the emulator, which must be able to parse every statement."""
@@ -226,7 +226,7 @@ def _check_decision(kind: Kind, target: Target, spec: Any, case: dict[str, Any])
         sent = [kind.build_drop(target, row)] if isinstance(decision, Drop) else []
     else:
         reconcile_input, next_step = simulate(reconcile_input, observed)
-        decision, sent = next_step, list(plan_statements(reconcile_input, next_step, observed))
+        decision, sent = next_step, list(decided_statements(reconcile_input, next_step, observed))
     assert (decision.reason if isinstance(decision, Blocked) else None) == case.get("blocked_reason")
     _check_statements(case["statements"], sent)
 

@@ -20,9 +20,9 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Parameter, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Change
 from freehold.snowflake.planner import diff, hashes
-from freehold.snowflake.planner.simulate import plan_statements, simulate
+from freehold.snowflake.planner.simulate import simulate
 from freehold.snowflake.planner.state import Create, ReconcileInput, Recreate, Update
-from tests.harness.kind_cases import RecordedRows, case_spec, case_targets
+from tests.harness.kind_cases import RecordedRows, case_spec, case_targets, decided_statements
 
 CREATED_ON = datetime(2026, 1, 1, tzinfo=UTC)
 BLANK = (None, "")
@@ -81,7 +81,7 @@ def test_unexpected_cell_never_raises_or_destroys(kind: Kind) -> None:
             assert not isinstance(decision, Create | Recreate), (case["case"], observed)
             if isinstance(decision, Update):
                 assert {each.change for each in decision.diffs} <= {Change.ALTER, Change.CREATE_OR_ALTER}
-            plan_statements(subject, decision, observed)
+            decided_statements(subject, decision, observed)
             diff.unmanaged_values(kind, spec, observed)
             diff.read_outputs(kind, observed)
             kind.adoption.check(observed)

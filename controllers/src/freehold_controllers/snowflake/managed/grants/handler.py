@@ -17,7 +17,7 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.base.text import format_names, pluralize
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder
-from freehold.kube.conditions import get_conditions
+from freehold.kube.conditions import get_conditions, is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
@@ -37,6 +37,7 @@ from freehold_controllers.common.status import (
     FUTURE_GRANTS_SKIPPED,
     MATCHES_SKIPPED,
     PRIVILEGES_SKIPPED,
+    READY,
     RENAMED,
 )
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
@@ -244,8 +245,9 @@ class ResourcePlan:
         """
         deps, grantees = self.ctx.deps, set[str]()
         foreign: dict[tuple[str | None, bool], list[tuple[Identity, Key]]] = {}
+        is_ready = is_current(self._managed.object, READY)
         for claimed in self.rules.values():
-            if claimed.handle is None or is_in_effect(claimed.rule, self._managed.object):
+            if claimed.handle is None or is_in_effect(claimed.rule, is_ready=is_ready):
                 continue
             identity, rule = claimed.handle.spec.identity.identity, claimed.rule
             if (key := (identity.grantee_hash, identity.is_bulk)) not in foreign:

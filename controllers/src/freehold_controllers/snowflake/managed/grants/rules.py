@@ -22,7 +22,6 @@ from freehold.base.identity import Binding, Name
 from freehold.base.text import pluralize
 from freehold.claims.model import GrantRecord, IneffectiveGrant, Proof
 from freehold.kube.conditions import is_current
-from freehold.kube.objects import Object
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
@@ -49,9 +48,9 @@ UNLISTED_ATTEMPTS = 2
 Pending = Literal["GRANT", "REVOKE"]
 
 
-def is_in_effect(rule: GrantRule, resource: Object) -> bool:
+def is_in_effect(rule: GrantRule, *, is_ready: bool) -> bool:
     """Return True for a declared and applied rule of a Ready resource. A successor's rule has a proof before that."""
-    return rule.declared and rule.is_applied and is_current(resource, READY)
+    return rule.declared and rule.is_applied and is_ready
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,9 +116,10 @@ class RuleSet:
         deps, work, client = self.deps, self.work, self.client
         self.in_flight = {binding: set(self._find_in_flight(each)) for binding, each in self.rules.items()}
         rules = [each.current for each in self.rules.values()]
+        is_ready = is_current(self.managed.object, READY)
         # A shared listing of grants is enough to find a rule in effect, but cannot justify a proof or a release.
         is_settled = not work.attempts and all(
-            is_in_effect(each, self.managed.object) or (each.declared and not each.corrects) for each in rules
+            is_in_effect(each, is_ready=is_ready) or (each.declared and not each.corrects) for each in rules
         )
         since = self.not_before if is_settled and objects_since is None else math.inf
         confirms = bool(work.attempts) and all(each.action.is_grant for each in work.attempts)

@@ -11,7 +11,7 @@ from freehold.base.identifiers import join_exact, qualified
 from freehold.base.identity import Identity, Name, digest, is_entry
 from freehold.base.text import format_names, pluralize
 from freehold.claims.model import Claim
-from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, parse_entry
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.grants.decision import Decision, Held, Step, find_absent
@@ -87,13 +87,6 @@ def check_spelling(stale: Iterable[Claim], declared: Iterable[Identity]) -> Bloc
                 "spec still has the old name. Change the spec to the new name.",
             )
     return None
-
-
-def format_subject(rules: Sequence[GrantRule]) -> str:
-    """Return the rules of one resource in a few words."""
-    if entry := parse_entry(rules[0].binding):
-        return f"role access {qualified(entry.role)}"
-    return f"grant {format_names([str(each) for each in rules])}"
 
 
 def fingerprint(rules: Sequence[GrantRule], account: Account) -> str | None:

@@ -11,7 +11,6 @@ import pytest
 
 from freehold.admission.subject import Policy
 from freehold.api.resource import ResourceType
-from freehold.catalog.prepare import PreparedSpec
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -19,7 +18,7 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.prepare import resolve_dependencies, resolve_names, subject_of
+from freehold_controllers.snowflake.managed.prepare import PreparedSpec, resolve_dependencies, resolve_names, subject_of
 from tests.harness.fakes.reconciler import CrashPoint, ReconcilerEnv
 
 SPEC = {"name": "WH", "warehouseType": "INTERACTIVE", "fallbackWarehouseRef": {"name": "other"}}

@@ -78,7 +78,7 @@ def _load_connection(name: str | None) -> ConnectionSettings:
 async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan:
     """Check the manifests of a request, and plan the valid ones. Raise ApiError if the cluster cannot be read."""
     api, keys = PlanApi(cluster), [manifest_key(each) for each in request.manifests]
-    base = {manifest_key(each): each for each in request.base or ()}
+    base = request.declared_before
 
     async def read(key: Key) -> Object | None:
         if cluster is None:

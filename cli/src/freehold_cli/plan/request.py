@@ -4,18 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from freehold.kube.objects import Key
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.importers.reader import Progress
+from freehold_cli.manifests import manifest_key
 
 READING_CLUSTER = "Reading the cluster"
 """A step of the progress."""
 
 
-@dataclass(frozen=True, slots=True)
+Manifests = Mapping[Key, Mapping[str, Any]]
+
+
+@dataclass(frozen=True)
 class PlanRequest:
     """The input of a plan.
 
@@ -37,3 +42,13 @@ class PlanRequest:
     namespace: str | None = None
     connection: ConnectionSettings | None = None
     progress: Progress = field(default_factory=Progress)
+
+    @cached_property
+    def declared(self) -> Manifests:
+        """The `manifests` by key."""
+        return {manifest_key(each): each for each in self.manifests}
+
+    @cached_property
+    def declared_before(self) -> Manifests:
+        """The `base` by key, which is empty if it is not known."""
+        return {manifest_key(each): each for each in self.base or ()}

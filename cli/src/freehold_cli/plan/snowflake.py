@@ -26,7 +26,8 @@ from freehold_cli.plan.entries import Reconciled, with_order_notes
 from freehold_cli.plan.manifests import deny
 from freehold_cli.plan.order import Scheduler, dependencies, rank
 from freehold_cli.plan.output import PlanAction, PlanEntry, Risk, Unknown
-from freehold_cli.plan.secrets import PlanSecrets
+from freehold_cli.plan.request import Manifests
+from freehold_cli.plan.setup.secrets import PlanSecrets
 from freehold_controllers.common.dependencies import holder_key
 from freehold_controllers.common.status import READY, SYNCED
 from freehold_controllers.snowflake.dry_run import assumed
@@ -34,8 +35,6 @@ from freehold_controllers.snowflake.dry_run.reconciler import DryRun, Outcome
 from freehold_controllers.snowflake.managed.context import provider_ref
 
 _READING, _PLANNING = "Reading objects", "Planning resources"
-
-Manifests = Mapping[Key, Mapping[str, Any]]
 
 
 class SnowflakePlan:

@@ -1,0 +1,1 @@
+"""The setup of the dry run of a plan: resources, ProviderConfigs, logins, Secrets and the other dependencies."""

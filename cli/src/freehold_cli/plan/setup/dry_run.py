@@ -1,0 +1,85 @@
+"""Builds the dry run of a plan, with the dependencies that stand in for those of the controllers."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from datetime import timedelta
+
+from freehold.catalog.conflicts import OwnerDetail
+from freehold.kube.objects import Key
+from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.observer.registry import RegistryClient
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold.snowflake.registry.declaration import Declaration, account_key, declarations
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
+from freehold_cli.login.provider import LoginResolver
+from freehold_cli.login.registry import open_registry
+from freehold_cli.plan.cluster import PlanApi
+from freehold_cli.plan.setup.logins import PlanConnector
+from freehold_cli.plan.setup.secrets import PlanSecrets
+from freehold_cli.standalone import Caches, standalone_dependencies
+from freehold_controllers.snowflake.dry_run.reconciler import DryRun, DryRunGuard, Events
+from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_controllers.snowflake.registry.guard import RegistryOptions, RegistryRefused
+
+
+async def start_dry_run(
+    api: PlanApi, snowflake: SnowflakeClient, caches: Caches, logins: LoginResolver, secrets: PlanSecrets
+) -> tuple[DryRun, list[str]]:
+    """Return the dry run for the stored ProviderConfigs, and a warning for each registry that cannot be read."""
+    configs = caches.reflectors[PROVIDER_CONFIG.kind].store
+    connector, registries = PlanConnector(configs, logins), declarations(configs.values(), None)
+    options = RegistryOptions(namespaces=frozenset(each.config.namespace for each in registries))
+    deps = replace(
+        standalone_dependencies(api, snowflake, caches.reflectors, connector, secrets, Events(), registry=options),
+        claim_index=caches.claims,
+        unready=caches.unready,
+        platform_namespaces=frozenset(each.namespace for each in configs.values() if each.status.get("platform")),
+        # The flags of the installation cannot be read from here.
+        allowed_privileged_roles=PRIVILEGED_ROLES,
+        conflict_detail=OwnerDetail.FULL,
+        in_flight=_NothingInFlight(timedelta()),
+    )
+    guard = deps.registry.copy_as(_PlanGuard, api)
+    guard.logins = logins
+    run = DryRun(deps, api, guard)
+    connector.changes = run.snowflake.changes
+    accounts, warnings = {account_key(each) for each in configs.values()}, []
+    for each in (each for each in registries if each.account in accounts):
+        if problem := await guard.try_listing(each):
+            message = f"the registry is not checked for other installations: {problem}"
+            warnings.append(message)
+    return run, warnings
+
+
+class _NothingInFlight(InFlightStatements):
+    """The statements that the controllers have sent will have ended by the time of the apply."""
+
+    def is_in_flight(self, *_: object) -> bool:
+        return False
+
+
+@dataclass
+class _PlanGuard(DryRunGuard):
+    """Reads the registries as the cluster's installation, and ignores those that the user cannot read."""
+
+    logins: LoginResolver | None = None
+    _unreadable: set[str] = field(default_factory=set)
+
+    async def try_listing(self, declared: Declaration) -> str:
+        """Read a registry. Return the reason that this fails, or an empty string."""
+        try:
+            await self.listing(declared)
+        except RegistryRefused as error:
+            self._unreadable.add(declared.account)
+            return str(error.__cause__ or error)
+        return ""
+
+    def find(self, account: str, dependent: Key | None = None) -> Declaration | None:
+        return None if account in self._unreadable else super().find(account, dependent)
+
+    async def _client(self, declared: Declaration) -> RegistryClient:
+        if self.logins is None:
+            raise ConfigurationError("there is no login")
+        return await open_registry(self.snowflake, self.logins, declared)

@@ -33,7 +33,9 @@ _NOTE_EVENTS = (Reason.DANGLING_REFERENCE, Reason.OWNER_MISMATCH, Reason.LISTING
 
 def _format_event(event: Event) -> str:
     """Mark the message of an Event as a prediction, because it may be in the past tense."""
-    return event.message if event.reason == Reason.LISTING_INCOMPLETE else f"expected result: {event.message}"
+    if event.reason == Reason.LISTING_INCOMPLETE:
+        return event.message
+    return f"expected result: {event.message}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +46,7 @@ class Reconciled:
         stored: The resource before the apply, or None if it is new.
         resource: The resource before its first reconcile.
         outcome: The result of its last reconcile.
-        moved: The names of the objects and bindings that other resources have taken over from it, by those.
+        moved: The names of the objects and bindings that other resources have taken over from it, by new holder.
     """
 
     stored: Object | None
@@ -69,7 +71,7 @@ class Reconciled:
             effects=tuple(self.recorded.effects),
         )
 
-    def _own(self, *types: type[Effect]) -> bool:
+    def _has_own_effect(self, *types: type[Effect]) -> bool:
         """Return True if the resource has an effect of one of these types on an object of its own kind."""
         kind = KINDS[self.resource.kind]
         return any(isinstance(each, types) and getattr(each, "kind", None) is kind for each in self.recorded.effects)
@@ -93,54 +95,61 @@ class Reconciled:
             return self._action_with_statements()
         if self._has_event(Reason.ADOPTED):
             return PlanAction.ADOPT
-        changes_access = self.stored and any(isinstance(each, ObjectFieldDiff) for each in differences)
-        return PlanAction.ALTER if changes_access else PlanAction.NONE
+        if self.stored and any(isinstance(each, ObjectFieldDiff) for each in differences):
+            # Only `spec.access` differs.
+            return PlanAction.ALTER
+        return PlanAction.NONE
 
     def _action_with_statements(self) -> PlanAction:
         kind = KINDS[self.resource.kind]
         if self.resource.deleting:
-            return PlanAction.ALTER if self._own(Disabled) else PlanAction.DROP
+            return PlanAction.ALTER if self._has_own_effect(Disabled) else PlanAction.DROP
         if any(isinstance(each, Dropped) and each.diffs for each in self.recorded.effects):
             return PlanAction.RECREATE
-        if self._own(Renamed):
+        if self._has_own_effect(Renamed):
             return PlanAction.RENAME
-        if self._own(Created) and not kind.has_bindings:
-            return PlanAction.RECREATE if self._own(Dropped) else PlanAction.CREATE
-        is_new = self.stored is None and not self._has_event(Reason.ADOPTED) and not self._own(Altered)
-        return PlanAction.CREATE if kind.has_bindings and (is_new or self._own(Created)) else PlanAction.ALTER
+        if self._has_own_effect(Created):
+            if self._has_own_effect(Dropped) and not kind.has_bindings:
+                return PlanAction.RECREATE
+            return PlanAction.CREATE
+        is_new = self.stored is None and not self._has_event(Reason.ADOPTED)
+        if kind.has_bindings and is_new and not self._has_own_effect(Altered):
+            return PlanAction.CREATE
+        return PlanAction.ALTER
 
     def _differences(self) -> Iterator[FieldDiff | ObjectFieldDiff]:
         for effect in self.recorded.effects:
             if isinstance(effect, Altered | Dropped):
                 yield from effect.diffs
-        yield from self._uncorrected()
-        before, after = self.stored.spec.get("access") if self.stored else None, self.resource.spec.get("access")
+        yield from self._uncorrected_drift()
+        before = self.stored.spec.get("access") if self.stored else None
+        after = self.resource.spec.get("access")
         if before != after and not self.outcome.blocked:
             # It needs no statement, but decides who else may use the object.
             yield ObjectFieldDiff("spec.access", before, after)
 
-    def _uncorrected(self) -> list[FieldDiff]:
-        if self.outcome.writer is None or self.outcome.blocked or self._own(Altered, Created):
+    def _uncorrected_drift(self) -> list[FieldDiff]:
+        if self.outcome.writer is None or self.outcome.blocked or self._has_own_effect(Altered, Created):
             return []
         return [each for diffs in self.outcome.writer.drift.values() for each in diffs]
 
     def _reason(self) -> str:
         if blocked := self.outcome.blocked:
             return f"the deletion is blocked: {blocked.message}" if self.resource.deleting else blocked.message
-        if self._uncorrected():
+        if self._uncorrected_drift():
             return "drift is reported but not corrected"
         messages = [f"{format_names(names)} is kept, and moves to {key}" for key, names in self.moved.items()]
-        said = (Reason.RELEASED,) if self.moved else _OUTCOME_EVENTS
-        messages += (_format_event(each) for each in self.events if each.reason in said)
+        reasons = (Reason.RELEASED,) if self.moved else _OUTCOME_EVENTS
+        messages += (_format_event(each) for each in self.events if each.reason in reasons)
         if self.recorded.statements and self._has_event(Reason.ADOPTED):
             messages.insert(0, TAKES_OVER)
         return "; ".join(messages)
 
     def _effect_notes(self) -> Iterator[str]:
         kind = KINDS[self.resource.kind]
-        if self._own(Renamed):
+        if self._has_own_effect(Renamed):
             yield SQL_BODIES_WARNING
-        if self._own(Dropped) and self._own(Created) and kind.recreation_cost:
+        if self._has_own_effect(Dropped) and self._has_own_effect(Created) and kind.recreation_cost:
             yield f"when it is recreated, {kind.recreation_cost}"
         for effect in (each for each in self.recorded.effects if isinstance(each, Altered)):
             yield from (f"when {each.name} is changed, {each.cost}" for each in effect.diffs if each.cost)

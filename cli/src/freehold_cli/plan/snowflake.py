@@ -54,7 +54,8 @@ class SnowflakePlan:
         self._notes = defaultdict[Key, list[str]](list)
         self._base: dict[Key, Object] = {}
         self._base_secrets, self._adopts_all = secrets, api.cluster is None
-        self._is_listed: dict[Key, bool] = {}
+        # An entry for each resource that was read ahead. False if its object is hidden from the plan's role.
+        self._is_visible: dict[Key, bool] = {}
         self._held: Mapping[Key, Collection[str]] = {}
         self._unread: dict[Key, str] = {}
         self._checks = NameChecks(run)
@@ -132,7 +133,7 @@ class SnowflakePlan:
         applied.sort(key=lambda each: (not self._stored[each.key], rank(each.kind, False), each.key))
         for resource in self._progress.each("Checking admission", applied):
             key, stored = resource.key, self._stored[resource.key]
-            if cause := next((each for each in dependencies(resource) if each in denied), None) if denied else None:
+            if cause := _find_denied_dependency(resource, denied):
                 self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
             elif messages := await self._admit(resource, stored, manifests):
                 self._denied[key] = replace(deny(manifests[key], messages), notes=tuple(self._notes[key]))
@@ -163,13 +164,13 @@ class SnowflakePlan:
     # --- Reconcile ---
 
     async def _read_all_ahead(self, keys: Iterable[Key]) -> None:
-        await self._progress.map(_READING, self._read_ahead, [each for each in keys if each not in self._is_listed])
+        await self._progress.map(_READING, self._read_ahead, [each for each in keys if each not in self._is_visible])
 
     async def _read_ahead(self, key: Key) -> None:
         """Observe the objects of a resource once. For a base manifest, this completes its claims and its status."""
-        if key in self._is_listed or (resource := await self._api.find(key)) is None:
+        if key in self._is_visible or (resource := await self._api.find(key)) is None:
             return
-        self._is_listed[key] = await assumed.read_ahead(self._deps, resource, "deep", assumed=key in self._base)
+        self._is_visible[key] = await assumed.read_ahead(self._deps, resource, "deep", assumed=key in self._base)
         if key in self._base and self._deps.claim_index.held_by(_holder(resource)):
             tracked = await self._base_secrets.hash_fields(self._deps, self._base[key], self._get_base)
             resource = self._api.store(resource, status={**resource.status, "trackedParameters": tracked})
@@ -189,7 +190,7 @@ class SnowflakePlan:
                 self._progress.add(_PLANNING, 1)
             await self._read_ahead(key)
             await self._stand_in_for_unread(key)
-        if not self._is_listed.get(key, True) and not resource.deleting:
+        if not self._is_visible.get(key, True) and not resource.deleting:
             outcome = await self._skip(key)
         else:
             outcome = await self._run.run(key, not_before)
@@ -202,7 +203,7 @@ class SnowflakePlan:
         return outcome
 
     async def _stand_in_for_unread(self, key: Key) -> None:
-        """Replace what the reconcile of a resource would read and the plan cannot."""
+        """Store a resource so that it is not blocked by the Secrets and claims that the plan cannot read."""
         resource = await self._api.find(key)
         if resource is None or resource.deleting:
             return
@@ -215,7 +216,7 @@ class SnowflakePlan:
                 resource = await self._secrets.as_if_read(self._deps, resource, self._stored.get(key, resource))
                 self._api.store(resource)
         if self._adopts_all or self._transfers_all(resource):
-            # Nothing tells which of the objects that exist are ours.
+            # No claim shows which of the existing objects are owned.
             policies = resource.spec.get("managementPolicies") or {}
             adopting = {} if policies.get("observeOnly") else {"adoptionPolicy": "adopt", "assumeApplied": True}
             self._api.store(resource, spec={**resource.spec, "managementPolicies": {**policies, **adopting}})
@@ -232,7 +233,7 @@ class SnowflakePlan:
         key, claims = resource.key, self._deps.reflectors[CLAIM.kind].store
         tracked = (claims.get(("", each.name)) for each in self._deps.tracker.dependencies_of(key))
         holders = [each for each in map(holder_key, filter(None, tracked)) if each in self._base]
-        incomplete = [each for each in holders if each not in self._is_listed]
+        incomplete = [each for each in holders if each not in self._is_visible]
         await self._read_all_ahead(incomplete)
         return bool(incomplete)
 
@@ -296,8 +297,10 @@ class SnowflakePlan:
 
         async def add(key: Key) -> None:
             resource, outcome = resources[key], self._scheduler.outcomes.get(key)
-            entry = PlanEntry(key, "", PlanAction.NONE, before=resource.spec, after=resource.spec)
-            entry = self._build_entry(key) if outcome else entry
+            if outcome:
+                entry = self._build_entry(key)
+            else:
+                entry = PlanEntry(key, "", PlanAction.NONE, before=resource.spec, after=resource.spec)
             findings = self._hidden.get(key, Findings())
             if key not in self._hidden and (key in mentioning or entry.statements or entry.action is PlanAction.DENY):
                 findings = await self._checks.check(resource, outcome.blocked if outcome else None)
@@ -349,18 +352,18 @@ class SnowflakePlan:
         role = self._unread[resource.key]
         note = f"role {role} cannot read the object, so the plan shows spec changes but no drift or SQL"
         entry = replace(entry, notes=(*entry.notes, note))
-        if not (changed := changed_fields(stored, resource) if stored else []):
+        if stored is None or not (changed := changed_fields(stored, resource)):
             return entry
         self.unknowns.append(Unknown(f"{resource.key}: {note}", frozenset(Risk)))
         action = PlanAction.ALTER if entry.action is PlanAction.NONE else entry.action
         return replace(entry, action=action, reason=f"the manifest changes {', '.join(changed)}")
 
     def _is_affected(self, entry: PlanEntry) -> bool:
-        """Return True if a resource that is not part of the plan sends statements, or stops being Ready."""
+        """Return True if a resource outside the plan sends statements, has errors, or stops being Synced."""
         if entry.errors or entry.resource not in self._scheduler.resources:
             return True
-        was_ready = is_current(self._scheduler.resources[entry.resource], SYNCED)
-        return bool(entry.statements) or (entry.action is PlanAction.DENY and was_ready)
+        was_synced = is_current(self._scheduler.resources[entry.resource], SYNCED)
+        return bool(entry.statements) or (entry.action is PlanAction.DENY and was_synced)
 
     def _finish(self, entry: PlanEntry, manifest: Mapping[str, Any] | None, failed: Collection[Key]) -> PlanEntry:
         """Say whether the resource is edited, and where the cause of a denial is."""
@@ -374,7 +377,7 @@ class SnowflakePlan:
             return entry
         blocked = self._scheduler.outcomes[key].blocked
         waits = blocked and blocked.reason is Reason.DEPENDENCY_NOT_READY and "cycle" not in blocked.message
-        if waits and (cause := next((e for e in dependencies(resource) if e in failed and e != key), None)):
+        if waits and (cause := _find_denied_dependency(resource, failed)):
             return replace(entry, reason=_format_denied_dependency(cause))
         if manifest is None or not (entry.reason.startswith(("spec", "invalid spec")) or " in spec." in entry.reason):
             return entry
@@ -397,6 +400,13 @@ def _is_renamed(stored: Object | None, manifest: Mapping[str, Any] | None) -> bo
     if stored is None:
         return "previousName" in spec
     return manifest is not None and stored.spec.get("name") != spec.get("name")
+
+
+def _find_denied_dependency(resource: Object, denied: Collection[Key]) -> Key | None:
+    """Return the first other resource that a resource depends on and that is denied, or None."""
+    if not denied:
+        return None
+    return next((each for each in dependencies(resource) if each in denied and each != resource.key), None)
 
 
 def _format_denied_dependency(dependency: Key) -> str:

@@ -222,7 +222,7 @@ class ChangedGrants:
         return held._replace(grantee=self.name(held.grantee), grant=grant)
 
     def _name(self, stored: ObjectName) -> tuple[str, ...]:
-        """Return the current name. A dropped object keeps its own, which it shares with one that is created anew."""
+        """Return the current name. A dropped object keeps its own, which it shares with one that is created again."""
         parts: tuple[str, ...] = ()
         for depth, part in enumerate(stored.parts, 1):
             current = self.changes.names.get(stored.at(depth), part)

@@ -16,7 +16,7 @@ from freehold_cli.plan.output import Risk
 Comparison = Callable[[Any, Any], bool]
 """Takes the old and the new value, which differ, and returns True if the change has the risk."""
 Measure = Callable[[Any], float | None]
-"""Returns the amount that a value stands for, or None if that is not known."""
+"""Returns a value as a number, or None if that is not known."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -71,6 +71,7 @@ class ManifestLogins(LoginResolver):
         if values is None or (denial := check_login(by_full_name, key.namespace, used)) is None:
             return resolver
         if Key(SECRETS.kind, key.namespace, secret) in self.declared:
+            # The manifests contain the credential, so it may go to their host. That of the environment may not.
             return replace(resolver, environment={}) if is_overridden else resolver
         raise ConfigurationError(denial.message)
 
@@ -89,7 +90,7 @@ def _specs(configs: Iterable[Object]) -> Iterator[ProviderConfigSpec]:
 
 @dataclass(frozen=True, slots=True)
 class ConnectionLogins(LoginResolver):
-    """Uses one local connection for all ProviderConfigs. No manifest has a say in its account, host or proxy."""
+    """Uses one local connection for all ProviderConfigs. No manifest affects its account, host or proxy."""
 
     connection: ConnectionSettings = field(kw_only=True)
 
@@ -115,9 +116,10 @@ class Verification:
 
 async def verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Object) -> Verification:
     """Log in for a ProviderConfig that has no verified account. Raise ConfigurationError if that fails."""
-    provider = Provider.from_object(config)
+    provider, resolver = Provider.from_object(config), logins
     try:
-        resolver = await logins.for_provider(provider) if isinstance(logins, ManifestLogins) else logins
+        if isinstance(logins, ManifestLogins):
+            resolver = await logins.for_provider(provider)
         settings = await resolver.resolve(provider)
         info = await snowflake.verify(settings)
     except (ConfigurationError, SnowflakeError) as error:
@@ -164,8 +166,10 @@ class PlanLogin(VerifiedLogin):
 
     @property
     def current(self) -> CurrentLogin:
-        # The empty fingerprint matches no key.
-        return CurrentLogin(self.user, "") if self.is_overridden else super(PlanLogin, self).current
+        if self.is_overridden:
+            # The empty fingerprint matches no key.
+            return CurrentLogin(self.user, "")
+        return super(PlanLogin, self).current
 
     def acting_as(self, role: str | None) -> VerifiedLogin:
         if role is None or self.can_use(role):

@@ -16,6 +16,9 @@ from freehold_controllers.common.secrets import CachedSecret, SecretCache
 from freehold_controllers.snowflake.dry_run import assumed
 from freehold_controllers.snowflake.managed.context import Dependencies
 
+_UNREADABLE = Object({"metadata": {}})
+"""A Secret that cannot be read. It has no UID."""
+
 
 class _EveryKey(defaultdict[str, bytes]):
     """The data of a Secret that has one value under every key."""
@@ -45,18 +48,21 @@ class PlanSecrets(SecretCache):
         return CachedSecret("", data, Object({"metadata": {"resourceVersion": "", **secret.metadata}}))
 
     async def _find(self, namespace: str, name: str) -> Object | None:
-        """Return a Secret, which has no UID if it cannot be read."""
+        """Return a Secret, which has no UID if it cannot be read. Return None if it does not exist."""
         try:
             secret = await self._get(SECRETS, namespace, name)
         except Forbidden:
-            return Object({"metadata": {}})
-        return secret if secret or self._has_cluster else Object({"metadata": {}})
+            return _UNREADABLE
+        if secret is None and not self._has_cluster:
+            return _UNREADABLE
+        return secret
 
     async def find_unread(self, resource: Object) -> list[str]:
         """Return the names of the Secrets that a valid resource refers to and that cannot be read."""
         spec = resource.parsed(KINDS[resource.kind].spec)
-        names = () if spec.management_policies.observe_only else find_secret_references(spec)
-        secrets = {each.name: await self._find(resource.namespace, each.name) for each in names}
+        if spec.management_policies.observe_only:
+            return []
+        secrets = {each.name: await self._find(resource.namespace, each.name) for each in find_secret_references(spec)}
         return [name for name, each in secrets.items() if each and not each.uid]
 
     async def without_unread_keys(self, resource: Object) -> tuple[Object, list[str]]:
@@ -72,8 +78,10 @@ class PlanSecrets(SecretCache):
             for each in fields
             if each.property.resolves_to and _secret_name(resource.spec.get(each.name)) in unread
         }
+        if not omitted:
+            return resource, []
         spec = {name: value for name, value in resource.spec.items() if name not in omitted}
-        return Object({**resource.raw, "spec": spec}) if omitted else resource, list(omitted.values())
+        return Object({**resource.raw, "spec": spec}), list(omitted.values())
 
     async def hash_fields(self, deps: Dependencies, resource: Object, get: ResourceGetter) -> Mapping[str, str] | None:
         """Return the tracked fields that a resource would have after it was applied with these Secrets."""

@@ -1,6 +1,6 @@
 """The state that a plan assumes where it cannot read the real one: without a cluster, a Secret or a privilege.
 
-All functions take the dependencies of a `DryRun`, and write only to its API.
+`deps` are always the dependencies of a `DryRun`, so all writes stay in memory.
 """
 
 from __future__ import annotations
@@ -90,8 +90,10 @@ def _with_proof(claim: ClaimSpec, resource: Object, proof: Proof) -> ClaimSpec:
     spec, token = resource.parsed(kind.spec), Token.of(resource.annotations)
     holder = claim.holder.model_copy(update={"since": proof.time})
     claim = claim.model_copy(update={"holder": holder, "access": getattr(spec, "access", None)})
-    # The time of an attachment's proof would end all tokens. Only that of the resource itself is used.
-    fields = dict(proof) | ({"time": NO_TIMESTAMP} if kind.has_bindings else {})
+    fields = dict(proof)
+    if kind.has_bindings:
+        # The time of an attachment's proof would end all tokens. Only that of the resource itself is used.
+        fields["time"] = NO_TIMESTAMP
     claim = claim.with_lifecycle(
         proof=claim.new_ownership(NO_TIMESTAMP, None, **fields), confirmed_at=token and token.issued
     )
@@ -99,7 +101,7 @@ def _with_proof(claim: ClaimSpec, resource: Object, proof: Proof) -> ClaimSpec:
 
 
 async def keep_token(deps: Dependencies, resource: Object) -> bool:
-    """Undo that an adoption has ended the token of a resource, if it has one. Return True if it did."""
+    """Make the token of a resource valid again after an adoption has ended it. Return True if a claim changed."""
     held = await deps.store.list_by_holder(Holder.of(KINDS[resource.kind].resource.path, resource))
     ended = [each for each in held if each.spec.lifecycle.confirmed_at and Token.of(resource.annotations)]
     for each in ended:
@@ -115,9 +117,9 @@ async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assu
     Returns:
         False if the resource owns an object that is hidden, because the login has another role than the resource.
     """
-    kind, is_listed = KINDS[resource.kind], True
+    kind, is_visible = KINDS[resource.kind], True
     if kind.is_grant_rule or (kind.transfer and not assumed) or resource.spec.get("paused"):
-        return is_listed
+        return is_visible
     with suppress(*_LEFT_TO_RECONCILE):
         managed = ManagedResource(resource, kind, resource.parsed(kind.spec))
         login = await deps.connector.login(resource.key, *managed.provider)
@@ -129,12 +131,12 @@ async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assu
                 continue
             state = await client.observe_ignoring_parent(claim.spec.ownership)
             if state is Absence.UNPROVED and client.settings.role != client.role:
-                is_listed = False
+                is_visible = False
             elif assumed:
                 await _replace_proof(deps, claim, state)
             if isinstance(state, Observation):
                 await client.observe(depth)
-    return is_listed
+    return is_visible
 
 
 async def _find_objects(deps: Dependencies, managed: ManagedResource) -> list[tuple[Identity, Claim | None]]:
@@ -142,8 +144,9 @@ async def _find_objects(deps: Dependencies, managed: ManagedResource) -> list[tu
     if owning := [each for each in await deps.store.list_by_holder(managed.holder) if each.spec.ownership]:
         return [(each.spec.identity.identity, each) for each in owning]
     resolved = await resolve(managed.kind, managed.object.namespace, managed.spec, deps.store.get)
-    declared = resolved.identities or () if isinstance(resolved, Resolved) else ()
-    return [(each, None) for each in declared if not parse_bulk_transfer(each.name)]
+    if not isinstance(resolved, Resolved):
+        return []
+    return [(each, None) for each in resolved.identities or () if not parse_bulk_transfer(each.name)]
 
 
 async def _replace_proof(deps: Dependencies, claim: Claim, state: Observation | Absence) -> None:

@@ -32,7 +32,7 @@ class ReadOnlyReconciler(ManagedReconciler):
         self._unfinished: dict[Key, tuple[int, DryRun]] = {}
 
     async def reconcile_steps(self, ctx: ReconcileContext) -> None:
-        run, outcome = await self._preview(ctx)
+        run, outcome = await self._dry_run(ctx)
         events = run.events.by_key[ctx.writer.resource.key]
         if any(each.reason in (Reason.ADOPTED, Reason.CLAIM_TRANSFERRED) for each in events):
             raise _read_only("ownership of the object is not recorded")
@@ -42,7 +42,7 @@ class ReadOnlyReconciler(ManagedReconciler):
             await ctx.writer.write_status_of(outcome.writer)
 
     async def finalize_steps(self, ctx: ReconcileContext) -> None:
-        run, _ = await self._preview(ctx)
+        run, _ = await self._dry_run(ctx)
         for each in run.events.by_key[ctx.writer.resource.key]:
             if each.reason in (Reason.RELEASED, Reason.CLAIM_TRANSFERRED):
                 raise _read_only(f"the finalizer is not removed. In ReadWrite mode, the Event would be: {each.message}")
@@ -55,10 +55,10 @@ class ReadOnlyReconciler(ManagedReconciler):
         super().forget(key)
         self._unfinished.pop(key, None)
 
-    async def _preview(self, ctx: ReconcileContext) -> tuple[DryRun, Outcome]:
+    async def _dry_run(self, ctx: ReconcileContext) -> tuple[DryRun, Outcome]:
         """Run a resource to its end, or for one slice. Raise `ReconcileError` if it has statements or is blocked."""
         resource = ctx.writer.resource
-        run, outcome = self._continue(resource), Outcome()
+        run, outcome = self._resume_or_start(resource), Outcome()
         run.depth = ctx.depth
         for number in range(MAX_WAITS):
             outcome = await run.run(resource.key, ctx.not_before)
@@ -77,9 +77,12 @@ class ReadOnlyReconciler(ManagedReconciler):
             raise replace(_read_only("the statements in status.plan are not run"), plan=plan)
         return run, outcome
 
-    def _continue(self, resource: Object) -> DryRun:
+    def _resume_or_start(self, resource: Object) -> DryRun:
+        """Return the dry run that the last slice of this generation left unfinished, or a new one."""
         generation, run = self._unfinished.pop(resource.key, (0, None))
-        return run if run and generation == resource.generation else DryRun(self._deps, ScratchApi(self._deps.kube))
+        if run and generation == resource.generation:
+            return run
+        return DryRun(self._deps, ScratchApi(self._deps.kube))
 
 
 def _read_only(detail: str) -> ReconcileError:

@@ -170,7 +170,9 @@ class DryRun(ResourceReconciler):
             self._patterns = defaultdict(set)
             for holder, claims in self.deps.claim_index.holders.items():
                 key = Key(*holder[1:])
-                for identity in self.deps.claim_index.identities(claims) if KINDS[key.kind].has_bindings else ():
+                if not KINDS[key.kind].has_bindings:
+                    continue
+                for identity in self.deps.claim_index.identities(claims):
                     for prefix in _pattern_prefixes(key, identity):
                         self._patterns[identity.account, prefix].add(key)
         return self._patterns

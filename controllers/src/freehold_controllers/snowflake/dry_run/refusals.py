@@ -121,7 +121,9 @@ class Refusals:
 
     async def check_clauses(self, client: ExternalClient, statement: Sql) -> None:
         """Raise `SnowflakeError` if a clause of a statement needs an account privilege that the role lacks."""
-        keywords = _keywords(statement) if client.privileges and not self.runs_scripts else ""
+        if self.runs_scripts or not client.privileges:
+            return
+        keywords = _keywords(statement)
         for each in sorted(client.privileges & _NEEDED_FOR.keys()):
             if _NEEDED_FOR[each] in keywords:
                 await self._require_any(client, Privilege(each))
@@ -192,8 +194,10 @@ class Refusals:
                 note = f"Snowflake refuses the drop if the policy is attached, which is not known: {error}"
                 self.notes[Key(client.tag.kind, client.tag.namespace, client.tag.name)].append(note)
                 continue
+            if not rows:
+                continue
             sent = (each for recorded in self._dry_run.recorded.values() for each in recorded.sent)
-            detaching = [each.text for each in sent if _MAY_DETACH.search(each.text)] if rows else []
+            detaching = [each.text for each in sent if _MAY_DETACH.search(each.text)]
             if not all(_may_be_detached(changes, row, detaching) for row in rows):
                 name = client.target.parts[-1]
                 message = f"Policy {name} cannot be dropped/replaced as it is associated with one or more entities."
@@ -211,7 +215,8 @@ def _may_be_detached(changes: Changes, row: Row, statements: Iterable[str]) -> b
     )
     entity = ObjectName(class_of(domain), parts)
     # The row has current names only for an object in a schema.
-    entity = (changes.to_current(entity) or entity) if len(parts) == 1 else entity
+    if len(parts) == 1:
+        entity = changes.to_current(entity) or entity
     name = "ALTER ACCOUNT " if domain == "ACCOUNT" else qualified(entity.parts)
     is_any_column = not column or changes.to_stored(entity) in changes.columns
     own = (each for each in statements if name in each)
@@ -263,7 +268,10 @@ def _noun(object_type: str) -> str:
 def _insufficient(role: str, missing: Privilege) -> SnowflakeError:
     """Return the error for a missing privilege, with the hint from which the remedy is derived."""
     name = missing.on
-    securable, shown = ("ACCOUNT",) * 2 if name == ACCOUNT else (f"{name.type} {qualified(name.parts)}", name.parts[-1])
+    if name == ACCOUNT:
+        securable = shown = "ACCOUNT"
+    else:
+        securable, shown = f"{name.type} {qualified(name.parts)}", name.parts[-1]
     hint = f"Your primary role {sql.identifier(role)} must have {missing.name} granted on {securable}."
     return _error(f"Insufficient privileges to operate on {_noun(name.type)} '{shown}'. {hint}")
 

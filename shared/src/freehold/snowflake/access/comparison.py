@@ -36,7 +36,7 @@ class AddedGrant(NamedTuple):
         role: None for privileges.
         is_effective: The principal can use some of the privileges only in the new graph.
         redundant: The privileges that it can use in both graphs.
-        through: Its roles in the old graph that have these. The principal itself stands for its own grants.
+        through: Its roles in the old graph that have these. For its own grants, that is the principal.
         unusable: The privileges that it cannot use in the new graph.
     """
 

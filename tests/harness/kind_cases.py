@@ -78,6 +78,7 @@ class RecordedRows:
     users: Sequence[str] = ()
     queries: list[str] = field(default_factory=list)
     settings: None = None
+    view: None = None
 
     @property
     def observer(self) -> Observer:

@@ -10,18 +10,17 @@ import pytest
 
 from freehold.api.annotations import FINALIZER, RECONCILE_NOW, TRANSFER_ANNOTATION
 from freehold.base.identity import Identity, Name
-from freehold.catalog.resolve import Provider, claim_store
+from freehold.catalog.resolve import claim_store
 from freehold.claims.model import Holder, ObjectProof, new_claim
 from freehold.claims.rules import GRACE_PERIOD
-from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
-from freehold.snowflake.provider.login_policy import LoginPolicy
-from freehold_cli.login.provider import LoginResolver
+from freehold_cli.plan import session
+from freehold_cli.plan.output import PlanAction
 from freehold_controllers.snowflake.released_claims import ReleasedClaimCollector
 from tests.harness.fakes.clock import START_TIME
+from tests.harness.fakes.estate import plan_entries
 from tests.harness.fakes.memory_kube import MemoryKube
 from tests.harness.fakes.provider_config import ProviderConfigEnv
 from tests.harness.fakes.reconciler import ACCOUNT, FrozenReflector, build_dependencies
@@ -114,15 +113,17 @@ async def test_status_shows_a_platform_namespace(platform: bool) -> None:
 
 
 @pytest.mark.parametrize("platform", [False, True])
-async def test_plan_protects_the_logins_of_platform_namespaces(rig: ReconcilerRig, platform: bool) -> None:
+async def test_plan_protects_the_logins_of_platform_namespaces(
+    rig: ReconcilerRig, platform: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    key = rig.apply("User", "x", {"name": "THEIRS"})
+    assert await rig.reconcile(key)
     put_tenant_config(rig.kube, user="THEIRS", platform=platform)
-    configs, environment = (
-        await rig.kube.list_all(PROVIDER_CONFIG.path),
-        {"SNOWFLAKE_USER": "U", "SNOWFLAKE_PASSWORD": "p"},
-    )
-    own = Provider.from_object(await rig.kube.get(PROVIDER_CONFIG.path, "default", "n"))
-    logins = LoginResolver(live_getter(rig.kube), LoginPolicy(SNOWFLAKE_HOSTS), environment, configs)
-    assert ("THEIRS" in (await logins.resolve(own, None, "n")).users) is platform
+    monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: rig.client())
+    monkeypatch.setenv("SNOWFLAKE_USER", "U")
+    monkeypatch.setenv("SNOWFLAKE_PASSWORD", "p")
+    (entry,) = await plan_entries(rig.kube, [], prune=True, namespace="n")
+    assert entry.action is (PlanAction.DENY if platform else PlanAction.DROP)
 
 
 @pytest.mark.parametrize("provider", [None, "tenant/default"])

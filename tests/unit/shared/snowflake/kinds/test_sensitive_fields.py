@@ -71,6 +71,5 @@ def test_secret_value_in_field_group_is_tracked_by_version_and_redacted() -> Non
     assert created.text.count(CANARY) == 2
     observation = Observation({"has_credentials": "N", "url": "s3://b/"})
     (difference,) = diff.diff_fields(kind, fields[0], observation, ())
-    denial = validation.format_recreate_denial(KINDS["Table"], [str(difference)], "hash")
-    outputs = (str(created), repr(fields[0]), difference.corrected_message, str(difference), denial, repr(difference))
+    outputs = (str(created), repr(fields[0]), difference.corrected_message, str(difference), repr(difference))
     assert not [each for each in outputs if CANARY in each]

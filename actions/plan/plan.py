@@ -66,6 +66,10 @@ def _check_out(commit: str, folder: Path, *, index: Path) -> None:
     """Write all files of a commit, because a kustomization can refer to any. `git archive` may omit some."""
     _git("read-tree", commit, GIT_INDEX_FILE=str(index))
     _git("checkout-index", "--all", f"--prefix={folder}/", GIT_INDEX_FILE=str(index))
+    # Through a link into the workspace, a file of the pull request would count as unchanged.
+    for each in [each for each in folder.rglob("*") if each.is_symlink()]:
+        if not Path(os.path.realpath(each)).is_relative_to(folder.resolve()):
+            each.unlink()
 
 
 def _manifests(path: Path, folder: Path) -> tuple[Path, Path]:

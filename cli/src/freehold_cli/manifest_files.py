@@ -46,6 +46,15 @@ def read_documents(
     return documents, errors
 
 
+def find_built_directories(path: Path, *, recursive: bool) -> Iterator[Path]:
+    """Yield the directories that `read_documents` builds for one of its `paths`, relative to that."""
+    if _find_kustomization(path):
+        yield Path()
+    elif recursive and path.is_dir():
+        for each in (each for each in path.iterdir() if each.is_dir() and not each.is_symlink()):
+            yield from (each.name / inner for inner in find_built_directories(each, recursive=True))
+
+
 def _read_path(path: Path, errors: list[str], *, recursive: bool) -> Iterator[Manifest]:
     directory = path.parent if path.name in _KUSTOMIZATION_FILES and path.is_file() else path
     if str(path) != "-" and (file := _find_kustomization(directory)):
@@ -243,6 +252,8 @@ def _objects(documents: Iterable[tuple[Any, Source]], errors: list[str]) -> Iter
             errors.append(f"{source.location()}: expected a manifest, got {type(each).__name__}")
         elif _is_kustomization(each):
             errors.append(f"{source.location()}: this is a kustomization; pass its directory with --kustomize")
+        elif "items" in each and "spec" in each:
+            errors.append(f"{source.location('items')}: tools disagree on whether this is a list; remove items or spec")
         elif "items" in each:
             yield from _objects(_list_items(each, source), errors)
         else:

@@ -31,6 +31,8 @@ _READ_TYPES = {each.kind: each for each in (*(one.path for one in RESOURCES if o
 """Namespaces and Secrets get no entry in a plan, but affect other entries."""
 _CORE_KINDS = frozenset({"Service"})
 """The kinds of Freehold whose names Kubernetes uses in its core API group."""
+_SERVER_METADATA = ("uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
+"""The fields that only the API server sets. It ignores them in a new resource."""
 _ROOT_FIELDS = ("apiVersion", "kind", "metadata", "spec", "data", "stringData")
 _ERRORS_WITH_VALUE = frozenset(
     {"literal_error", "enum", "greater_than", "greater_than_equal", "less_than", "less_than_equal"}
@@ -54,6 +56,7 @@ def read_manifests(
     namespace: str = "default",
     enforce_namespace: bool = False,
     allow_empty: bool = False,
+    others: list[Manifest] | None = None,
 ) -> list[Manifest]:
     """Return one manifest for each Freehold resource, Namespace and Secret, without null fields.
 
@@ -66,6 +69,7 @@ def read_manifests(
         namespace: The namespace of the manifests that have none.
         enforce_namespace: Another namespace is an error.
         allow_empty: Input without any document is not an error.
+        others: Receives the documents of the other kinds.
 
     Raises:
         ManifestError: A file is unreadable, or a document does not identify one resource. The error then also lists
@@ -78,7 +82,7 @@ def read_manifests(
     if not (documents or errors or allow_empty):
         raise ManifestError("no manifests found; check the paths, or add --recursive")
     by_key: dict[Key, Manifest] = {}
-    for each in _select(documents, errors):
+    for each in _select(documents, errors, [] if others is None else others):
         if manifest_namespace(each):
             each["metadata"]["namespace"] = each["metadata"].get("namespace") or namespace
         key = manifest_key(each)
@@ -94,7 +98,7 @@ def read_manifests(
     return list(by_key.values())
 
 
-def _select(documents: Iterable[Manifest], errors: list[str]) -> Iterator[Manifest]:
+def _select(documents: Iterable[Manifest], errors: list[str], others: list[Manifest]) -> Iterator[Manifest]:
     """Yield the manifests of `_READ_TYPES` that have a valid kind and metadata. Add the other errors to `errors`."""
     for document in documents:
         if problem := _kind_error(document):
@@ -104,6 +108,7 @@ def _select(documents: Iterable[Manifest], errors: list[str]) -> Iterator[Manife
         path = _READ_TYPES.get(document["kind"])
         # Other projects use the same kind names.
         if path is None or str(document.get("apiVersion") or path.api_version).rpartition("/")[0] != path.group:
+            others.append(document)
             continue
         try:
             manifest = Manifest(without_nulls(document), document.source)
@@ -241,7 +246,8 @@ def apply_manifest(manifest: Mapping[str, Any], stored: Object | None) -> Object
     key = {"name": manifest["metadata"]["name"], "namespace": manifest_namespace(manifest)}
     stored_metadata = stored.metadata if stored else {}
     annotations = {**(stored_metadata.get("annotations") or {}), **(manifest["metadata"].get("annotations") or {})}
-    metadata = {**stored_metadata, **manifest["metadata"], **key, "annotations": annotations}
+    given = {name: value for name, value in manifest["metadata"].items() if name not in _SERVER_METADATA}
+    metadata = {**stored_metadata, **given, **key, "annotations": annotations}
     return Object({**manifest, "metadata": metadata, "status": stored.status if stored else {}})
 
 

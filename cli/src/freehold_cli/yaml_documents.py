@@ -13,6 +13,7 @@ from yaml.reader import ReaderError
 from freehold_cli.locations import Source
 
 _DOCUMENT_START = re.compile(rb"\n(?=---(?:\s|$))")
+_MERGE, _BINARY = "tag:yaml.org,2002:merge", "tag:yaml.org,2002:binary"
 _MAX_REPEATED_VALUES = 1_000_000
 """Limit on the values that YAML aliases add to a file. A few lines can add billions."""
 
@@ -77,6 +78,9 @@ def parse_documents(file: str, text: bytes, errors: list[str]) -> list[tuple[Any
 def _parse_part(source: Source, errors: list[str]) -> Iterator[tuple[Any, Source]]:
     loader, index = _Loader(source.text), 0
     while loader.check_node() and (node := loader.get_node()):
+        if index:
+            # Other parsers also accept a carriage return and Unicode's line breaks there.
+            raise ConstructorError(None, None, "kubectl needs a line feed before ---; add one", node.start_mark)
         errors += _repeated_keys(source, node)
         if (value := loader.construct_document(node)) is not None:
             yield value, source.child(index)
@@ -84,7 +88,7 @@ def _parse_part(source: Source, errors: list[str]) -> Iterator[tuple[Any, Source
 
 
 def _repeated_keys(source: Source, root: yaml.Node) -> Iterator[str]:
-    """Yield an error for each key that a map already has. A key may override one that a merge key adds."""
+    """Yield an error for each repeated or ambiguous key. A key may override one that an earlier merge key adds."""
     pending, seen = [root], set[yaml.Node]()
     while pending:
         node = pending.pop()
@@ -100,11 +104,15 @@ def _repeated_keys(source: Source, root: yaml.Node) -> Iterator[str]:
 
 def _repeated_keys_of_map(source: Source, node: yaml.Node, *, is_root: bool) -> Iterator[str]:
     lines: dict[str, int] = {}
-    for key, _ in node.value:
-        if not isinstance(key, yaml.ScalarNode) or key.value == "<<":
+    for index, (key, _) in enumerate(node.value):
+        if not isinstance(key, yaml.ScalarNode):
             continue
         line = source.first_line + key.start_mark.line
-        if key.value in lines:
+        if key.tag == _BINARY or (key.tag == _MERGE) != (key.value == "<<"):
+            yield f"{source.file}:{line}: tools disagree on the meaning of this key; remove its tag or quotes"
+        elif key.tag == _MERGE and index:
+            yield f"{source.file}:{line}: in kubectl, << overrides the keys before it; make it the first key of its map"
+        elif key.value in lines:
             remedy = "remove one, or separate two manifests with ---" if is_root else "remove one"
             yield f"{source.file}:{line}: key {key.value} is given twice, first on line {lines[key.value]}; {remedy}"
         lines.setdefault(key.value, line)

@@ -98,7 +98,7 @@ def open_pull_request(
 ) -> None:
     """Create the branches `main`, `head` and `merge`, and clone one of them as actions/checkout does."""
     origin = runner.workspace.with_name("origin")
-    origin.mkdir()
+    origin.mkdir(exist_ok=True)
     git(origin, "init", "--quiet", "--initial-branch=main")
     commit(origin, base)
     git(origin, "switch", "--quiet", "--create", "head")
@@ -144,6 +144,14 @@ def test_new_access_fails_after_comment_is_posted(runner: Runner) -> None:
     (comment,) = runner.api.comments
     assert "has 0 of 2" in comment["body"]
     assert 'GRANT USAGE ON DATABASE "SALES"' in comment["body"]
+
+
+def test_base_does_not_follow_a_link_into_the_pull_request(runner: Runner) -> None:
+    (folder := runner.workspace.with_name("origin") / "prod").mkdir(parents=True)
+    (folder / "link.yaml").symlink_to(runner.workspace / "other.yaml")
+    open_pull_request(runner, {"other.yaml": role("AUDITOR")}, base={**BASE, "other.yaml": ""})
+    job = runner.run({"path": "prod"})
+    assert 'CREATE ROLE "AUDITOR"' in job.summary, job.log
 
 
 def test_removal_of_whole_path_is_planned(runner: Runner) -> None:

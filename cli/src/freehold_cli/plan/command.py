@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -16,7 +16,7 @@ from freehold.admission.subject import SnowflakeSubject, Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
 from freehold.base.identifiers import InvalidName
-from freehold.base.text import suggest
+from freehold.base.text import format_names, suggest
 from freehold.catalog.crd_rules import can_evaluate_cel
 from freehold.catalog.creation_script import creation_script
 from freehold.kube.environment import context_namespace
@@ -29,6 +29,7 @@ from freehold_cli.console import EXIT_FAILURE
 from freehold_cli.importers.reader import Progress
 from freehold_cli.locations import Manifest
 from freehold_cli.login.progress import show_progress
+from freehold_cli.manifest_files import find_built_directories
 from freehold_cli.manifests import (
     RESOURCES_BY_KIND,
     InvalidManifest,
@@ -137,7 +138,7 @@ def plan_manifests(options: PlanOptions) -> None:
         raise console.fail("--base and --connection cannot be used with --offline")
     selected = _selected_risks(options)
     with show_progress(brief=True) as progress:
-        manifests, base = _read_input(options, progress)
+        manifests, base, unknowns = _read_input(options, progress)
         warnings = [] if can_evaluate_cel() else [_NO_CEL]
         if options.prune and not (options.namespace or options.selector):
             warnings.append(_PARTIAL_PRUNE)
@@ -150,7 +151,8 @@ def plan_manifests(options: PlanOptions) -> None:
             plan = plan_online(manifests, base, options, progress)
     for each in plan.warnings:
         console.warning(each)
-    review = Review(replace(plan, warnings=[*warnings, *plan.warnings]), options.verbose)
+    plan = replace(plan, warnings=[*warnings, *plan.warnings], unknowns=[*plan.unknowns, *unknowns])
+    review = Review(plan, options.verbose)
     _print_plan(review, options.output, offline=options.offline)
     failures = list(review.failures(selected))
     for each in failures:
@@ -158,10 +160,14 @@ def plan_manifests(options: PlanOptions) -> None:
     raise typer.Exit(_exit_code(review, fails=bool(failures), offline=options.offline))
 
 
-def _read_input(options: PlanOptions, progress: Progress) -> tuple[list[Manifest], list[Manifest] | None]:
-    """Return the manifests, and the base manifests if there is a `--base`. Exit with 1 if a file is invalid."""
+def _read_input(
+    options: PlanOptions, progress: Progress
+) -> tuple[list[Manifest], list[Manifest] | None, list[Unknown]]:
+    """Return the manifests, those of any `--base`, and the other changes of files. Exit with 1 if a file is invalid."""
 
-    def read(files: Sequence[Path], kustomizations: Sequence[Path], *, allow_empty: bool) -> list[Manifest]:
+    def read(
+        files: Sequence[Path], kustomizations: Sequence[Path], others: list[Manifest], *, allow_empty: bool
+    ) -> list[Manifest]:
         with progress.single("Reading files"):
             return read_manifests(
                 files,
@@ -170,15 +176,39 @@ def _read_input(options: PlanOptions, progress: Progress) -> tuple[list[Manifest
                 namespace=namespace,
                 enforce_namespace=bool(options.namespace),
                 allow_empty=allow_empty,
+                others=others,
             )
 
     namespace = options.namespace or context_namespace(options.context)
     may_be_empty = bool(options.base or options.selector or (options.prune and options.namespace))
+    others, base_others = list[Manifest](), list[Manifest]()
     try:
-        manifests = read(options.files or (), options.kustomizations or (), allow_empty=may_be_empty)
-        return manifests, read(*_split_kustomizations(options.base), allow_empty=True) if options.base else None
+        manifests = read(options.files or (), options.kustomizations or (), others, allow_empty=may_be_empty)
+        if not options.base:
+            return manifests, None, []
+        base = read(*_split_kustomizations(options.base), base_others, allow_empty=True)
     except ManifestError as error:
         raise console.fail_all(error.errors) from error
+    return manifests, base, [*_compare_other_kinds(others, base_others), *_find_new_kustomizations(options)]
+
+
+def _compare_other_kinds(documents: Sequence[Manifest], base: Sequence[Manifest]) -> Iterator[Unknown]:
+    """Yield an item if a manifest changes that the plan ignores. A Job or an Application can apply anything."""
+    after, before = ({repr(each): each for each in side} for side in (documents, base))
+    both = before | after
+    if kinds := {both[each]["kind"] for each in after.keys() ^ before.keys()}:
+        yield Unknown(f"manifests of kinds that are not planned change: {format_names(sorted(kinds))}; review them")
+
+
+def _find_new_kustomizations(options: PlanOptions) -> Iterator[Unknown]:
+    """Yield the directories that were plain ones. A tool that still reads them so applies what the build omits."""
+    find = partial(find_built_directories, recursive=options.recursive)
+    known = {each for path in options.base or () for each in find(path)}
+    for path in options.files or ():
+        for each in sorted(set(find(path)) - known):
+            yield Unknown(
+                f"{path / each} has a new kustomization; the plan is wrong if its files are applied without it"
+            )
 
 
 def _selected_risks(options: PlanOptions) -> frozenset[Risk]:

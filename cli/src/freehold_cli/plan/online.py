@@ -33,6 +33,7 @@ from freehold_cli.plan.manifests import check_manifest, plan_unread_kind
 from freehold_cli.plan.output import Plan
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 from freehold_cli.plan.request import READING_CLUSTER, PlanRequest
+from freehold_cli.plan.review.unplanned import find_unplanned
 
 
 def plan_online(
@@ -104,4 +105,6 @@ async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan
     entries += (plan_unread_kind(each, stored[manifest_key(each)]) for each in valid if each["kind"] in compared)
     if cluster:
         entries += await postgres.plan_postgres(api, [each for each in valid if each["kind"] in POSTGRES_KINDS])
-    return replace(plan, entries=entries)
+    declared = {key: each for key, each in zip(keys, request.manifests, strict=True) if key not in rejected}
+    known = None if request.base is None else {key: each for key, each in base.items() if key not in rejected}
+    return replace(plan, entries=entries, unknowns=[*plan.unknowns, *find_unplanned(declared, stored, known)])

@@ -180,6 +180,10 @@ class Risk(StrEnum):
     RAISES_COST = "raises-cost"
 
 
+OPENS_ACCESS = frozenset({Risk.GAINS_ACCESS, Risk.REMOVES_PROTECTION})
+"""The classes that a change of a login, or of what is trusted, may hide."""
+
+
 class Unknown(NamedTuple):
     """Something that a plan cannot know, and the classes of changes that it may hide."""
 

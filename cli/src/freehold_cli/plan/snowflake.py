@@ -85,9 +85,13 @@ class SnowflakePlan:
                 changed.add(key)
             if _is_renamed(stored, manifest):
                 moved.add(key)
-        for key in manifests.keys() - changed if moved else ():
-            if not moved.isdisjoint(dependencies(apply_manifest(manifests[key], None))):
-                changed.add(key)
+        if not moved:
+            return changed
+        # The name of a container is part of the names of its objects, to which others refer in turn.
+        pending = {key: dependencies(apply_manifest(each, None)) for key, each in manifests.items()}
+        while moved := {key for key, each in pending.items() if not moved.isdisjoint(each)}:
+            changed |= moved
+            pending = {key: each for key, each in pending.items() if key not in moved}
         return changed
 
     async def plan(

@@ -13,11 +13,10 @@ from freehold.postgres.api.common import DATABASES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.plan.manifests import UNPREDICTABLE
-from freehold_cli.plan.output import AccessChange, Plan, PlanAction, PlanEntry, Risk, RiskyChange, Unknown
+from freehold_cli.plan.output import OPENS_ACCESS, AccessChange, Plan, PlanAction, PlanEntry, Risk, RiskyChange, Unknown
 from freehold_cli.plan.review import postgres
 
 _ACCESS = frozenset({Risk.GAINS_ACCESS, Risk.LOSES_ACCESS})
-_PROTECTION = frozenset({Risk.REMOVES_PROTECTION})
 _HEADLINES = {
     Risk.DROPS_DATA: "data is dropped",
     Risk.REMOVES_PROTECTION: "protection is removed or changed",
@@ -166,6 +165,12 @@ def _find_unknowns(entry: PlanEntry) -> Iterator[Unknown]:
         yield Unknown(f"{key}: {UNPREDICTABLE}")
     elif key.kind == PROVIDER_CONFIG.kind and entry.action is PlanAction.ALTER:
         names = format_names([each.name for each in entry.differences])
-        yield Unknown(f"{key} changes {names}, which may allow its resources more", _PROTECTION)
+        yield Unknown(f"{key} changes {names}, which may allow its resources more", OPENS_ACCESS)
+    elif key.kind == PROVIDER_CONFIG.kind and entry.action is PlanAction.CREATE:
+        yield Unknown(f"{key} is new, and decides who may use a credential and where it is sent", OPENS_ACCESS)
+    elif key.kind in KINDS and (entry.effects or entry.before != entry.after):
+        from freehold_cli.plan.review import indirect  # noqa: PLC0415  # An offline plan loads no client.
+
+        yield from indirect.find_unknowns(entry)
     elif key.kind == DATABASES.kind and (entry.action.is_change or entry.notes):
         yield Unknown(f"{key}: the access of PostgreSQL roles is not compared", _ACCESS)

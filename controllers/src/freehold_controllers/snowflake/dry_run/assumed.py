@@ -118,7 +118,7 @@ async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assu
         False if the resource owns an object that is hidden, because the login has another role than the resource.
     """
     kind, is_visible = KINDS[resource.kind], True
-    if kind.is_grant_rule or (kind.transfer and not assumed) or resource.spec.get("paused"):
+    if kind.is_grant_rule or (not assumed and (kind.transfer or resource.spec.get("paused"))):
         return is_visible
     with suppress(*_LEFT_TO_RECONCILE):
         managed = ManagedResource(resource, kind, resource.parsed(kind.spec))

@@ -79,7 +79,7 @@ def secret(value: str) -> Manifest:
 USER, TABLE, TASK = manifest("User"), manifest("Table", deletionPolicy="Delete"), manifest("Task", schedule="1 HOURS")
 OWNER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "missing", "uid": "1"}
 JOB = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "j"}}
-ISSUER = {
+ISSUER: Manifest = {
     "enabled": True,
     "externalOAuthType": "CUSTOM",
     "issuer": "https://other.example",
@@ -133,7 +133,11 @@ def test_key_in_a_secret_that_cannot_be_read_fails_the_gate(estate: Estate, tmp_
 
 @without_cluster
 def test_new_provider_config_fails_the_gate(estate: Estate, tmp_path: Path) -> None:
-    login = {"user": "U", "authenticationType": "KeyPair", "credentials": {"secretRef": {"name": "s", "key": "k"}}}
+    login: Manifest = {
+        "user": "U",
+        "authenticationType": "KeyPair",
+        "credentials": {"secretRef": {"name": "s", "key": "k"}},
+    }
     config = manifest("ProviderConfig", name=None, account="O-A", **login)
     code, planned = plan(estate, tmp_path, [], [config], GAINS)
     assert (code, "ProviderConfig n/x is new" in planned["unknown"][0]["message"]) == (3, True)

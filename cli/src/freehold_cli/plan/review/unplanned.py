@@ -6,7 +6,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from freehold.api import annotations
+from freehold.api.annotations import (
+    ABANDON,
+    ABANDON_DEPENDENTS,
+    CONFIRMED_UNTIL,
+    FORCE_DESTROY,
+    OUTCOME_ANNOTATION,
+    TRANSFER_ANNOTATION,
+)
 from freehold.base.text import format_names
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold_cli.manifests import RESOURCES_BY_KIND
@@ -14,13 +21,7 @@ from freehold_cli.plan.cluster import changed_fields
 from freehold_cli.plan.output import OPENS_ACCESS, Risk, Unknown
 
 _PROTECTION = frozenset({Risk.REMOVES_PROTECTION})
-_OVERRIDES = (
-    annotations.FORCE_DESTROY,
-    annotations.ABANDON,
-    annotations.ABANDON_DEPENDENTS,
-    annotations.CONFIRMED_UNTIL,
-    annotations.TRANSFER_ANNOTATION,
-)
+_OVERRIDES = (FORCE_DESTROY, ABANDON, ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TRANSFER_ANNOTATION)
 _GITOPS_PREFIXES = (
     "argocd.argoproj.io/hook",
     "argocd.argoproj.io/sync-options",
@@ -58,7 +59,7 @@ def _compare(before: Object | None, after: Object) -> Iterator[Unknown]:
             yield Unknown(f"{name} may make a GitOps tool delete, replace or skip the resource")
         elif name in _OVERRIDES:
             yield Unknown(f"{name} changes the effect of a later deletion", _PROTECTION)
-        elif name == annotations.OUTCOME_ANNOTATION:
+        elif name == OUTCOME_ANNOTATION:
             yield Unknown(f"{name} may let a statement run again")
     if before is None:
         return

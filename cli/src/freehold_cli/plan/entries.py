@@ -68,6 +68,7 @@ class Reconciled:
             tuple(each.for_review for each in self.recorded.statements),
             reason,
             tuple(each for each in all_notes if each not in reason),
+            is_retained=self._is_retained(),
             effects=tuple(self.recorded.effects),
         )
 
@@ -78,6 +79,11 @@ class Reconciled:
 
     def _has_event(self, reason: Reason) -> bool:
         return any(each.reason == reason for each in self.events)
+
+    def _is_retained(self) -> bool:
+        if self.recorded.statements or self.moved or self.outcome.blocked:
+            return False
+        return self.resource.deleting and self._has_event(Reason.RELEASED)
 
     def _object(self) -> str:
         kind, writer = KINDS[self.resource.kind], self.outcome.writer
@@ -138,7 +144,8 @@ class Reconciled:
             return f"the deletion is blocked: {blocked.message}" if self.resource.deleting else blocked.message
         if self._uncorrected_drift():
             return "drift is reported but not corrected"
-        messages = [f"{format_names(names)} is kept, and moves to {key}" for key, names in self.moved.items()]
+        outcome = "is replaced by" if self._has_own_effect(Dropped) else "is kept, and moves to"
+        messages = [f"{format_names(names)} {outcome} {key}" for key, names in self.moved.items()]
         reasons = (Reason.RELEASED,) if self.moved else _OUTCOME_EVENTS
         messages += (_format_event(each) for each in self.events if each.reason in reasons)
         if self.recorded.statements and self._has_event(Reason.ADOPTED):

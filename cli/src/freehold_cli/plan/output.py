@@ -76,6 +76,7 @@ class PlanEntry:
         is_child: The object is one of several that the resource has, each with its own entry.
         effects: What the statements do, in their order.
         before, after: The spec before and after the apply. None if the resource does not exist then.
+        is_retained: The resource is deleted, but its object or grants stay in Snowflake.
         edited: The apply creates, changes or deletes the resource itself.
         errors: The parts of `reason` with their files and lines, if it is about a manifest.
     """
@@ -90,6 +91,7 @@ class PlanEntry:
     manifest: Mapping[str, Any] | None = None
     runs_script: bool = False
     is_child: bool = False
+    is_retained: bool = field(default=False, compare=False)
     errors: tuple[LocatedError, ...] = ()
     effects: tuple[Effect, ...] = field(default=(), compare=False, repr=False)
     before: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)

@@ -66,7 +66,8 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
 
     secrets = _read_secrets(api, request.declared)
     run, registry_warnings = await start_dry_run(api, snowflake, caches, logins, secrets)
-    run.refusals.assumed_roles, run.refusals.runs_scripts = configs.assumed_roles, await _runs_scripts(api, request)
+    run.snowflake.assumed_roles.update(configs.assumed_roles)
+    run.refusals.runs_scripts = await _runs_scripts(api, request)
     warnings += registry_warnings
     plan = SnowflakePlan(api, run, secrets, request.progress)
     if api.cluster is None and request.base is not None:

@@ -242,13 +242,17 @@ class SnowflakePlan:
         return bool(incomplete)
 
     async def _is_unreadable(self, resource: Object, outcome: Outcome) -> bool:
-        """Return True if an owned object is blocked only because the plan reads with another role than its own."""
+        """Return True if an owned or adopted object is blocked only because the plan reads with another role."""
         if not (outcome.blocked and outcome.blocked.needs_grant) or resource.deleting:
             return False
         login = await self._deps.connector.login(resource.key, *provider_ref(resource))
         login = login.acting_as(resource.spec.get("useRole"))
-        is_owner = any(self._deps.claim_index.owned_by(_holder(resource).key))
-        return is_owner and login.settings.role != login.role and not KINDS[resource.kind].is_grant_rule
+        if login.settings.role == login.role or KINDS[resource.kind].is_grant_rule:
+            return False
+        if any(self._deps.claim_index.owned_by(_holder(resource).key)):
+            return True
+        adopts = self._adopts_all or (resource.spec.get("managementPolicies") or {}).get("adoptionPolicy") == "adopt"
+        return adopts and outcome.blocked.reason is Reason.NOT_VISIBLE
 
     async def _skip(self, key: Key) -> Outcome:
         """Count a resource as applied whose object the plan's role cannot read."""
@@ -354,9 +358,13 @@ class SnowflakePlan:
     def _from_specs(self, entry: PlanEntry, stored: Object | None, resource: Object) -> PlanEntry:
         """Complete the entry of an object that the plan's role cannot read."""
         role = self._unread[resource.key]
+        if stored is None:
+            message = f"role {role} cannot read the object, so the plan cannot compare it with the manifest"
+            self.unknowns.append(Unknown(f"{resource.key}: {message}"))
+            return entry if self._adopts_all else replace(entry, action=PlanAction.ADOPT)
         note = f"role {role} cannot read the object, so the plan shows spec changes but no drift or SQL"
         entry = replace(entry, notes=(*entry.notes, note))
-        if stored is None or not (changed := changed_fields(stored, resource)):
+        if not (changed := changed_fields(stored, resource)):
             return entry
         self.unknowns.append(Unknown(f"{resource.key}: {note}", frozenset(Risk)))
         action = PlanAction.ALTER if entry.action is PlanAction.NONE else entry.action

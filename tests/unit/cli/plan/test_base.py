@@ -15,6 +15,7 @@ from freehold_cli.plan import session
 from freehold_cli.plan.online import plan_request
 from freehold_cli.plan.output import Plan, PlanAction, Risk
 from freehold_cli.plan.request import PlanRequest
+from freehold_cli.plan.review.summary import Review
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import SETTINGS
 
@@ -187,3 +188,92 @@ async def test_no_manifest_chooses_where_the_credential_is_sent(
     assert statements(planned) == ["ALTER USER \"JANE\" SET COMMENT = 'c'"]
     assert {(each.account, each.host, each.proxy) for each in used} == {("O-A", CONNECTION.host, None)}
     assert any("another account than the connection" in each.message for each in planned.unknowns)
+
+
+async def plan_as_reader(estate: Estate, manifests: Sequence[Manifest], base: Sequence[Manifest] | None = BASE) -> Plan:
+    """Plan without a cluster and a ProviderConfig, with a connection whose role can only list objects."""
+    estate.sql("CREATE ROLE PLANNER", "ACCOUNTADMIN")
+    estate.sql("GRANT RESOLVE ALL ON ACCOUNT TO ROLE PLANNER", "ACCOUNTADMIN")
+    estate.role, estate.warehouse = "PLANNER", ""
+    connection = replace(CONNECTION, role="PLANNER")
+    return await plan_request(
+        PlanRequest(manifests, LoginPolicy(SNOWFLAKE_HOSTS), base=base, connection=connection), None
+    )
+
+
+@pytest.fixture
+def logins(estate: Estate, monkeypatch: pytest.MonkeyPatch) -> list[ConnectionSettings]:
+    """The settings of each session that is opened. A session reports the role of its settings."""
+    client, used = type(estate.client()), list[ConnectionSettings]()
+    open_session, verify = client._open_session, client.verify
+
+    async def record(self: Any, settings: ConnectionSettings) -> Any:
+        used.append(settings)
+        return await open_session(self, settings)
+
+    async def verify_as_role(self: Any, settings: ConnectionSettings) -> Any:
+        return replace(await verify(self, settings), role=settings.role or "")
+
+    monkeypatch.setattr(client, "_open_session", record)
+    monkeypatch.setattr(client, "verify", verify_as_role)
+    return used
+
+
+async def test_use_role_is_allowed_and_not_activated_without_the_provider_config(
+    estate: Estate, logins: Sequence[ConnectionSettings]
+) -> None:
+    planned = await plan_as_reader(estate, changed(manifest("Database", "e", name="E", useRole="SYSADMIN")))
+    assert statements(planned) == ['CREATE DATABASE "E"']
+    assert {each.role for each in logins} == {"PLANNER"}
+
+
+@pytest.mark.usefixtures("logins")
+async def test_future_grants_do_not_depend_on_the_role_of_the_plan(estate: Estate) -> None:
+    estate.sql("CREATE SCHEMA D.PAYROLL", "R")
+    schemas = [*ACCESS["spec"]["schemas"], {"name": "D.PAYROLL", "level": "Read"}]
+    planned = await plan_as_reader(estate, changed(edited(ACCESS, schemas=schemas)))
+    assert 'GRANT SELECT ON FUTURE TABLES IN SCHEMA "D"."PAYROLL" TO ROLE "READER"' in statements(planned)
+
+
+@pytest.mark.usefixtures("logins")
+async def test_roles_of_a_hidden_user_are_read_from_their_members(estate: Estate) -> None:
+    for statement in (
+        "CREATE ROLE OTHER",
+        "GRANT SELECT ON TABLE D.S.T TO ROLE OTHER",
+        "GRANT ROLE OTHER TO USER JANE",
+    ):
+        estate.sql(statement, "R")
+    manifests = changed(edited(ACCESS, members=None))
+    expected = (await plan(manifests)).access
+    planned = await plan_as_reader(estate, manifests)
+    assert expected
+    assert (planned.access, planned.unknowns) == (expected, [])
+
+
+@pytest.mark.usefixtures("logins")
+@pytest.mark.parametrize(("base", "action"), [(None, PlanAction.NONE), ([], PlanAction.ADOPT)])
+async def test_adopted_object_that_the_plan_cannot_read_is_unknown(
+    estate: Estate, base: Sequence[Manifest] | None, action: PlanAction
+) -> None:
+    user = USER if base is None else edited(USER, managementPolicies={"adoptionPolicy": "adopt"})
+    planned = await plan_as_reader(estate, [user], base)
+    assert [(each.action, each.reason) for each in planned.entries] == [(action, "")]
+    assert [each.risks for each in planned.unknowns if "User n/jane" in each.message] == [frozenset(Risk)]
+
+
+@pytest.mark.usefixtures("estate")
+async def test_headline_counts_the_deleted_resources_whose_objects_stay() -> None:
+    orphans = [edited(USER, deletionPolicy="Orphan"), edited(ACCESS, deletionPolicy="Orphan")]
+    planned = await plan(changed(without=[USER, ACCESS]), changed(*orphans))
+    assert Review(planned).headline == "no changes; 2 deleted, but retained in Snowflake"
+    assert Review(await plan(changed(SUCCESSOR, without=[TABLE]))).headline.count("retained") == 0
+
+
+@pytest.mark.usefixtures("estate")
+async def test_object_that_another_kind_replaces_is_not_described_as_kept() -> None:
+    view = {**SUCCESSOR, "kind": "View", "spec": {**IN_SCHEMA, "name": "T", "statement": "SELECT 1 AS A"}}
+    entries = {each.resource.kind: each for each in (await plan(changed(view, without=[TABLE]))).entries}
+    assert (entries["Table"].action, entries["Table"].reason) == (
+        PlanAction.DROP,
+        '"D"."S"."T" is replaced by View n/u',
+    )

@@ -65,6 +65,15 @@ class GrantReader:
             rows = (*rows, *(await self.read(query, f"future grants to {grantee}", grantee) or ()))
         return merge(parse_held(grantee, row) for row in rows or ())
 
+    def forget_hidden(self, grantee: Principal) -> bool:
+        """Return True if the role may not list the grants to a grantee. The caller then reads them in another way."""
+        subject = f"grants to {grantee}"
+        if subject not in self.hidden:
+            return False
+        self.hidden.remove(subject)
+        self.incomplete.discard(grantee)
+        return True
+
     async def members_of(self, role: Principal) -> list[HeldGrant]:
         """Return the grants of a role to users, roles and shares."""
         rows = await self.read(show_grants_of(role.part), f"members of {role}", role)

@@ -128,17 +128,19 @@ class AccessReader:
 
     async def _replace_users(self, principals: Collection[Principal]) -> set[Principal]:
         """Return the principals, with the roles of the users in place of the users if that needs fewer listings."""
-        own_changes = {each.grantee for each in self._grants.changed if not each.granted_role}
-        users = {each for each in principals if each.type == "USER" and not is_new(each)} - own_changes
+        users = self._find_replaceable_users(principals)
         if len(users) <= _FEW_USERS:
             return set(principals)
-        rows = await self._list_roles()
-        with_users = {Principal("ROLE", (str(e["name"]),)) for e in rows if str(e.get("assigned_to_users")) != "0"}
-        if not rows or len(users) <= len(with_users - self._members.keys()):
+        with_users = await self._list_roles_with_users()
+        if not with_users or len(users) <= len(with_users - self._members.keys()):
             return set(principals)
-        await self._progress.map(STEP, self._read_members, with_users)
-        roles = {role for role, members in self._members.items() if any(each.grantee in users for each in members)}
+        roles = {role for each in await self._read_memberships(users) if (role := each.granted_role)}
         return roles.union(principals) - users
+
+    def _find_replaceable_users(self, principals: Iterable[Principal]) -> set[Principal]:
+        """Return the existing users whose own privileges do not change, so that their roles are enough."""
+        own_changes = {each.grantee for each in self._grants.changed if not each.granted_role}
+        return {each for each in principals if each.type == "USER" and not is_new(each)} - own_changes
 
     async def _read_flags(self, candidates: Iterable[Privilege]) -> None:
         """Read which users are disabled, and which databases are shared."""
@@ -176,7 +178,7 @@ class AccessReader:
         return await walk(self._progress, start, self._read_members, lambda each: each.grantee)
 
     async def _read_below(
-        self, start: Iterable[Principal], *, futures: bool, matters: Callable[[Grant], bool] = lambda _: True
+        self, start: Collection[Principal], *, futures: bool, matters: Callable[[Grant], bool] = lambda _: True
     ) -> list[HeldGrant]:
         async def read(grantee: Principal) -> list[HeldGrant]:
             if grantee.type not in SECURABLES or is_new(grantee) or is_provided_role(grantee):
@@ -186,7 +188,23 @@ class AccessReader:
             listed = await self._listings.grants_to(grantee, futures=futures)
             return self._grants.add(each for each in listed if matters(each.grant))
 
-        return await walk(self._progress, set(start), read, lambda each: each.granted_role)
+        users = self._find_replaceable_users(start)
+        below = await walk(self._progress, set(start), read, lambda each: each.granted_role)
+        # Only the owner of a user, or a role with MANAGE GRANTS, can list its grants.
+        if hidden := {each for each in users if self._listings.forget_hidden(each)}:
+            memberships = await self._read_memberships(hidden)
+            roles = {role for each in memberships if (role := each.granted_role)}
+            below += [*memberships, *await walk(self._progress, roles, read, lambda each: each.granted_role)]
+        return below
+
+    async def _read_memberships(self, users: Collection[Principal]) -> list[HeldGrant]:
+        """Return the grants of roles to some users, from the members of all roles."""
+        await self._progress.map(STEP, self._read_members, await self._list_roles_with_users())
+        return [each for members in self._members.values() for each in members if each.grantee in users]
+
+    async def _list_roles_with_users(self) -> set[Principal]:
+        rows = (row for row in await self._list_roles() if str(row.get("assigned_to_users")) != "0")
+        return {Principal("ROLE", (str(row["name"]),)) for row in rows}
 
     async def _list_roles(self) -> Sequence[Row]:
         return await self._list(sql.sql("SHOW ROLES"), "roles")

@@ -94,6 +94,8 @@ class Review:
         partly = sum(bool(each.statements) for each in self.denied)
         if not (changes or partly):
             parts.append("no changes")
+        if retained := sum(each.is_retained for each in self.plan.entries):
+            parts.append(f"{retained} deleted, but retained in Snowflake")
         if partly:
             parts.append(f"{len(self.denied)} denied, with {partly} still applied in part")
         elif self.denied:

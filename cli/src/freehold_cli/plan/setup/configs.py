@@ -50,7 +50,7 @@ class PlanConfigs:
         stored: The ProviderConfigs by namespace and name. It follows the API.
         entries: The changed and the denied ones.
         assumed: Those that have neither a manifest nor a cluster to be read from.
-        assumed_roles: See `Refusals.assumed_roles`.
+        assumed_roles: See `DryRunClient.assumed_roles`.
         other_accounts: Those that name another account than the connection of a plan without a cluster.
     """
 
@@ -120,6 +120,8 @@ class PlanConfigs:
             spec: dict[str, Any] = {
                 "account": connection.account if connection else "",
                 "authenticationType": "KeyPair",
+                # useRole needs an entry even in the namespace of the ProviderConfig.
+                "allowedRoles": ["*"],
             }
             if any(each != key.namespace for each in namespaces):
                 spec |= _ALLOWS_ALL

@@ -44,7 +44,7 @@ async def start_dry_run(
     guard = deps.registry.copy_as(_PlanGuard, api)
     guard.logins = logins
     run = DryRun(deps, api, guard)
-    connector.changes = run.snowflake.changes
+    connector.changes, connector.assumed_roles = run.snowflake.changes, run.snowflake.assumed_roles
     accounts, warnings = {account_key(each) for each in configs.values()}, []
     for each in (each for each in registries if each.account in accounts):
         if problem := await guard.try_listing(each):

@@ -182,6 +182,7 @@ class PlanConnector(Connector):
 
     Attributes:
         changes: Returns the changes that the plan has made to the account of a login.
+        assumed_roles: See `DryRunClient.assumed_roles`.
     """
 
     def __init__(self, configs: Mapping[tuple[str, str], Object], logins: LoginResolver) -> None:
@@ -189,6 +190,7 @@ class PlanConnector(Connector):
         self._resolver = logins
         self._resolved: dict[tuple[str, str], VerifiedLogin | ReconcileError] = {}
         self.changes: Callable[[ConnectionSettings], Changes] = lambda _: Changes()
+        self.assumed_roles: Collection[tuple[str, str]] = ()
 
     async def login(self, _dependent: Key, namespace: str, name: str, *, deleting: bool = True) -> VerifiedLogin:  # noqa: ARG002
         if (namespace, name) not in self._resolved:
@@ -207,7 +209,8 @@ class PlanConnector(Connector):
         if provider.account is None:
             raise ConfigurationError(f"ProviderConfig {namespace}/{name} has not logged in to its account yet")
         settings = await resolver.resolve(provider)
-        has_own_role = ROLE_VARIABLE in resolver.environment or settings.role != (provider.role or None)
+        is_assumed = (settings.provider, settings.role) in self.assumed_roles
+        has_own_role = is_assumed or ROLE_VARIABLE in resolver.environment or settings.role != (provider.role or None)
 
         def can_use(role: str) -> bool:
             # Snowflake does not know a role, or a grant of it, that only the plan has made.

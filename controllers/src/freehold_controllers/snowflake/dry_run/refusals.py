@@ -55,7 +55,6 @@ class Refusals:
 
     Attributes:
         names: Looks up the names in the statements.
-        assumed_roles: Each ProviderConfig, as `namespace/name`, with the role that stands in for its unknown one.
         runs_scripts: SQL runs besides the dry run, and may create any object and grant any privilege.
         notes: The checks that could not be made, by resource.
     """
@@ -63,7 +62,6 @@ class Refusals:
     def __init__(self, dry_run: DryRunClient, snowflake: SnowflakeClient) -> None:
         """`snowflake` is the client through which `dry_run` reads."""
         self.names = NameLookup(dry_run, snowflake)
-        self.assumed_roles: set[tuple[str, str]] = set()
         self.runs_scripts = False
         self.notes = defaultdict[Key, list[str]](list)
         self._dry_run, self._privileges = dry_run, PrivilegeLookup(dry_run, snowflake)
@@ -90,7 +88,7 @@ class Refusals:
 
     def knows_role(self, client: ExternalClient) -> bool:
         """Return True if the role of a client is the one that the controllers would use."""
-        return bool(client.role) and (client.settings.provider, client.role) not in self.assumed_roles
+        return bool(client.role) and (client.settings.provider, client.role) not in self._dry_run.assumed_roles
 
     async def _require_object(self, client: ExternalClient, object_type: str, parts: Parts) -> None:
         missing = await self.names.find_missing(client, object_type, parts)

@@ -78,6 +78,7 @@ class DryRunClient(SnowflakeClient):
     Attributes:
         recorded: The writes by the tag of their resource.
         count: The number of statements so far.
+        assumed_roles: Each ProviderConfig, as `namespace/name`, with the role that stands in for its unknown one.
     """
 
     is_dry_run = True
@@ -87,6 +88,7 @@ class DryRunClient(SnowflakeClient):
         self._accounts = defaultdict[str, _Account](_Account)
         self.recorded = defaultdict[QueryTag, Recorded](Recorded)
         self.count = 0
+        self.assumed_roles: set[tuple[str, str]] = set()
 
     def changes(self, settings: ConnectionSettings) -> Changes:
         """Return the changes to the account of a login."""
@@ -332,6 +334,14 @@ class DryRunClient(SnowflakeClient):
 
     async def can_see_all_objects(self, settings: ConnectionSettings, tag: QueryTag) -> bool:
         return await self._snowflake.can_see_all_objects(settings, tag)
+
+    async def has_account_privilege(
+        self, settings: ConnectionSettings, privileges: Collection[str], tag: QueryTag, role: str | None = None
+    ) -> bool:
+        """Return True also for an unknown role, so that the dry run omits no statement that may be sent."""
+        if (settings.provider, role) in self.assumed_roles:
+            return True
+        return await super().has_account_privilege(settings, privileges, tag, role)
 
     async def account_privileges(
         self, settings: ConnectionSettings, tag: QueryTag, role: str | None = None

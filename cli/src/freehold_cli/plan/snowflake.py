@@ -174,7 +174,7 @@ class SnowflakePlan:
         """Observe the objects of a resource once. For a base manifest, this completes its claims and its status."""
         if key in self._is_visible or (resource := await self._api.find(key)) is None:
             return
-        self._is_visible[key] = await assumed.read_ahead(self._deps, resource, "deep", assumed=key in self._base)
+        self._is_visible[key] = await assumed.read_ahead(self._run, resource, "deep", assumed=key in self._base)
         if key in self._base and self._deps.claim_index.held_by(_holder(resource)):
             tracked = await self._base_secrets.hash_fields(self._deps, self._base[key], self._get_base)
             resource = self._api.store(resource, status={**resource.status, "trackedParameters": tracked})
@@ -247,7 +247,10 @@ class SnowflakePlan:
             return False
         login = await self._deps.connector.login(resource.key, *provider_ref(resource))
         login = login.acting_as(resource.spec.get("useRole"))
-        if login.settings.role == login.role or KINDS[resource.kind].is_grant_rule:
+        if (
+            not self._run.snowflake.reads_as_other_role(login.settings, login.role)
+            or KINDS[resource.kind].is_grant_rule
+        ):
             return False
         if any(self._deps.claim_index.owned_by(_holder(resource).key)):
             return True

@@ -236,6 +236,7 @@ async def test_future_grants_do_not_depend_on_the_role_of_the_plan(estate: Estat
 
 
 @pytest.mark.usefixtures("logins")
+@pytest.mark.slow
 async def test_roles_of_a_hidden_user_are_read_from_their_members(estate: Estate) -> None:
     for statement in (
         "CREATE ROLE OTHER",
@@ -277,3 +278,20 @@ async def test_object_that_another_kind_replaces_is_not_described_as_kept() -> N
         PlanAction.DROP,
         '"D"."S"."T" is replaced by View n/u',
     )
+
+
+@pytest.mark.usefixtures("logins")
+async def test_owned_object_that_the_plan_cannot_read_is_compared_with_the_base(estate: Estate) -> None:
+    (entry,) = (await plan_as_reader(estate, changed(edited(USER, comment="c")))).entries
+    assert (entry.action, entry.reason) == (PlanAction.ALTER, "the manifest changes comment")
+
+
+async def test_revert_of_a_rename_needs_no_previous_name(estate: Estate) -> None:
+    estate.sql("ALTER TABLE D.S.T RENAME TO D.S.U", "R")
+    planned = await plan(BASE, changed(edited(TABLE, name="U", previousName="T")))
+    assert statements(planned) == ['ALTER TABLE "D"."S"."U" RENAME TO "D"."S"."T"']
+
+
+@pytest.mark.usefixtures("logins")
+async def test_role_of_the_plan_needs_no_privilege_to_see_a_new_share(estate: Estate) -> None:
+    assert statements(await plan_as_reader(estate, changed(manifest("Share", "s", name="S")))) == ['CREATE SHARE "S"']

@@ -32,6 +32,7 @@ from freehold.snowflake.planner.state import Absence
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, SYNCED
+from freehold_controllers.snowflake.dry_run.reconciler import DryRun
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
 
@@ -89,7 +90,8 @@ def _with_proof(claim: ClaimSpec, resource: Object, proof: Proof) -> ClaimSpec:
         return claim
     spec, token = resource.parsed(kind.spec), Token.of(resource.annotations)
     holder = claim.holder.model_copy(update={"since": proof.time})
-    claim = claim.model_copy(update={"holder": holder, "access": getattr(spec, "access", None)})
+    changes = {"holder": holder, "access": getattr(spec, "access", None), "previous_name": kind.previous_name(spec)}
+    claim = claim.model_copy(update=changes)
     fields = dict(proof)
     if kind.has_bindings:
         # The time of an attachment's proof would end all tokens. Only that of the resource itself is used.
@@ -109,7 +111,7 @@ async def keep_token(deps: Dependencies, resource: Object) -> bool:
     return bool(ended)
 
 
-async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assumed: bool) -> bool:
+async def read_ahead(run: DryRun, resource: Object, depth: Depth, *, assumed: bool) -> bool:
     """Observe the objects of a resource, so that its reconcile waits for no query. The client must reuse its reads.
 
     With `assumed`, each claim gets the proof for the object that has its name, or is deleted if there is none.
@@ -117,7 +119,7 @@ async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assu
     Returns:
         False if the resource owns an object that is hidden, because the login has another role than the resource.
     """
-    kind, is_visible = KINDS[resource.kind], True
+    deps, kind, is_visible = run.deps, KINDS[resource.kind], True
     if kind.is_grant_rule or (not assumed and (kind.transfer or resource.spec.get("paused"))):
         return is_visible
     with suppress(*_LEFT_TO_RECONCILE):
@@ -130,7 +132,7 @@ async def read_ahead(deps: Dependencies, resource: Object, depth: Depth, *, assu
                 await client.observe(depth)
                 continue
             state = await client.observe_ignoring_parent(claim.spec.ownership)
-            if state is Absence.UNPROVED and client.settings.role != client.role:
+            if state is Absence.UNPROVED and run.snowflake.reads_as_other_role(client.settings, client.role):
                 is_visible = False
             elif assumed:
                 await _replace_proof(deps, claim, state)

@@ -94,6 +94,10 @@ class DryRunClient(SnowflakeClient):
         """Return the changes to the account of a login."""
         return self._account(settings).changes
 
+    def reads_as_other_role(self, settings: ConnectionSettings, role: str) -> bool:
+        """Return True if the reads of a login may show less than those of the controllers, which act as `role`."""
+        return settings.role != role or (settings.provider, role) in self.assumed_roles
+
     def _account(self, settings: ConnectionSettings) -> _Account:
         return self._accounts[settings.account_key or settings.account]
 

@@ -227,7 +227,7 @@ class Observer:
 
     async def has_account_privilege(self, privilege: str) -> bool:
         """Return True if the role has the account privilege, directly or by inheritance."""
-        return await self.snowflake.has_account_privilege(self.settings, frozenset({privilege}), self.tag)
+        return await self.snowflake.has_account_privilege(self.settings, frozenset({privilege}), self.tag, self.role)
 
     def _redact(self, message: str) -> str:
         """Remove quoted parts of the spec's confidential values from a Snowflake message."""

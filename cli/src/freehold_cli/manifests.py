@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 import reprlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from difflib import get_close_matches
 from functools import cache
 from pathlib import Path
@@ -18,7 +20,7 @@ from freehold.base.text import closest, pluralize, suggest
 from freehold.catalog.crd_rules import METADATA_FIELDS, find_violations, without_nulls
 from freehold.catalog.registry import CUSTOM_KINDS, RESOURCES
 from freehold.claims.model import CLAIM
-from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+from freehold.kube.objects import LAST_APPLIED_ANNOTATION, NAMESPACES, SECRETS, Key, Object
 from freehold_cli import console
 from freehold_cli.locations import Manifest, locate
 from freehold_cli.manifest_files import read_documents
@@ -242,13 +244,30 @@ def manifest_namespace(manifest: Mapping[str, Any]) -> str:
 
 
 def apply_manifest(manifest: Mapping[str, Any], stored: Object | None) -> Object:
-    """Return the resource as it would be after applying the manifest. Existing annotations are preserved."""
+    """Return the resource as it would be after applying the manifest. Annotations of others are preserved."""
     key = {"name": manifest["metadata"]["name"], "namespace": manifest_namespace(manifest)}
     stored_metadata = stored.metadata if stored else {}
-    annotations = {**(stored_metadata.get("annotations") or {}), **(manifest["metadata"].get("annotations") or {})}
+    applied = _applied_annotations(stored_metadata)
+    kept = {name: value for name, value in (stored_metadata.get("annotations") or {}).items() if name not in applied}
+    annotations = {**kept, **(manifest["metadata"].get("annotations") or {})}
     given = {name: value for name, value in manifest["metadata"].items() if name not in _SERVER_METADATA}
     metadata = {**stored_metadata, **given, **key, "annotations": annotations}
     return Object({**manifest, "metadata": metadata, "status": stored.status if stored else {}})
+
+
+def _applied_annotations(metadata: Mapping[str, Any]) -> set[str]:
+    """Return the annotations that an earlier apply has set. The next one removes them unless it has them too.
+
+    Source: "Declarative Management of Kubernetes Objects" and "Server-Side Apply" in the Kubernetes documentation.
+    """
+    names = set[str]()
+    with suppress(LookupError, TypeError, ValueError):
+        names.update(json.loads(metadata["annotations"][LAST_APPLIED_ANNOTATION])["metadata"]["annotations"])
+    for each in metadata.get("managedFields") or ():
+        if each.get("operation") == "Apply":
+            owned = each.get("fieldsV1", {}).get("f:metadata", {}).get("f:annotations", {})
+            names.update(name.removeprefix("f:") for name in owned)
+    return names
 
 
 def error_messages(error: ValueError | LookupError) -> Iterator[str]:

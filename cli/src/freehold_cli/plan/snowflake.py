@@ -69,7 +69,7 @@ class SnowflakePlan:
         self._base_secrets, self._adopts_all = secrets, False
 
     async def select_changed(self, manifests: Manifests, base: Manifests, removed: Collection[Key]) -> set[Key]:
-        """Return the manifests that differ from the base or the cluster, or refer to a resource that changes its name.
+        """Return the manifests that differ from the base or the cluster, or depend on a renamed or removed resource.
 
         A manifest whose resource is not in sync is also returned, because another change may unblock it.
         """
@@ -109,7 +109,8 @@ class SnowflakePlan:
         await self._apply(manifests, denied)
         for each in filter(None, [await self._api.find(key) for key in removed]):
             self._api.request_deletion(each)
-        admitted = [key for key in self._stored if key not in self._denied]
+        # The controllers go on with the stored version of a denied manifest.
+        admitted = [key for key, each in self._stored.items() if each or key not in self._denied]
         await self._read_all_ahead(admitted)
         self._progress.add(_PLANNING, len(admitted))
         # A spec that has the new name of another object is only valid once that is renamed.
@@ -121,7 +122,7 @@ class SnowflakePlan:
         await self._scheduler.run(roles | {key for key, each in self._scheduler.resources.items() if _revokes(each)})
         if count := len(self._scheduler.unreadable):
             self.unknowns.append(Unknown(f"{count} other resources are affected, which you may not read"))
-        entries = [*self._denied.values(), *await self._build_checked_entries(declared)]
+        entries = [*map(self._build_denied_entry, self._denied), *await self._build_checked_entries(declared)]
         entries.sort(key=lambda each: (rank(each.resource.kind, each.resource in removed), each.resource))
         failed = {*denied, *(each.resource for each in entries if each.action is PlanAction.DENY)}
         shown = [each for each in entries if each.resource in self._stored or self._is_affected(each)]
@@ -350,6 +351,14 @@ class SnowflakePlan:
         )
         return self._from_specs(entry, stored, resource) if key in self._unread else entry
 
+    def _build_denied_entry(self, key: Key) -> PlanEntry:
+        """Return the denial of a manifest, with the statements that its stored version still sends."""
+        denial = self._denied[key]
+        if key not in self._scheduler.resources or not (stored := self._build_entry(key)).statements:
+            return denial
+        notes = (*denial.notes, "the statements are those of the version in the cluster")
+        return replace(stored, action=denial.action, reason=denial.reason, errors=denial.errors, notes=notes)
+
     def _find_moved(self, key: Key) -> Mapping[Key, Sequence[str]]:
         """Return the names of the claims that a resource has passed on, by their new holder."""
         moved, claims = defaultdict[Key, list[str]](list), self._deps.reflectors[CLAIM.kind].store
@@ -383,6 +392,8 @@ class SnowflakePlan:
     def _finish(self, entry: PlanEntry, manifest: Mapping[str, Any] | None, failed: Collection[Key]) -> PlanEntry:
         """Say whether the resource is edited, and where the cause of a denial is."""
         key = entry.resource
+        if key in self._denied:
+            return entry
         stored, resource = self._stored.get(key), self._scheduler.resources.get(key)
         is_same = bool(stored and resource and _version(stored) == _version(resource))
         if self._adopts_all:

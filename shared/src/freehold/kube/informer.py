@@ -24,7 +24,7 @@ from freehold.base.backoff import Backoff
 from freehold.base.clock import monotonic
 from freehold.kube.client import WATCH_IDLE_TIMEOUT_SECONDS, KubeClient
 from freehold.kube.errors import ApiError, Gone, NotServed, TooManyRequests, Unavailable
-from freehold.kube.objects import Object
+from freehold.kube.objects import LAST_APPLIED_ANNOTATION, Object
 from freehold.telemetry.metrics import REGISTRY
 
 _StoreKey = tuple[str, str]
@@ -83,8 +83,6 @@ _OBJECTS_PER_YIELD = 3
 renewal, would wait for one page of every type.
 """
 
-_LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration"
-
 WATCH_FAILURES = Counter(
     "freehold_watch_failures",
     "Failed list and watch requests, by resource type and HTTP status (0 if there was no response).",
@@ -96,10 +94,10 @@ _log = logging.getLogger(__name__)
 
 
 def strip_managed_fields(obj: Object) -> Object:
-    """Remove managedFields and kubectl's last-applied-configuration, which are large and never read."""
+    """Remove managedFields and kubectl's last-applied-configuration, which are large. No controller reads them."""
     metadata = {key: value for key, value in obj.metadata.items() if key != "managedFields"}
-    if _LAST_APPLIED_ANNOTATION in obj.annotations:
-        metadata["annotations"] = {k: v for k, v in obj.annotations.items() if k != _LAST_APPLIED_ANNOTATION}
+    if LAST_APPLIED_ANNOTATION in obj.annotations:
+        metadata["annotations"] = {k: v for k, v in obj.annotations.items() if k != LAST_APPLIED_ANNOTATION}
     return Object({**obj.raw, "metadata": metadata})
 
 

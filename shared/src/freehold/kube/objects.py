@@ -16,6 +16,8 @@ M = TypeVar("M", bound=BaseModel)
 CONFIG_MAPS = ResourceType("", "v1", "configmaps", "ConfigMap")
 SECRETS = ResourceType("", "v1", "secrets", "Secret")
 ROLE_BINDINGS = ResourceType("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding")
+LAST_APPLIED_ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration"
+
 NAMESPACES = ResourceType("", "v1", "namespaces", "Namespace", namespaced=False)
 LEASES = ResourceType("coordination.k8s.io", "v1", "leases", "Lease")
 PODS = ResourceType("", "v1", "pods", "Pod")

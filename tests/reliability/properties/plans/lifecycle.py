@@ -20,7 +20,6 @@ from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.prerequisites import SpecTree
 from tests.reliability.properties.lifecycles import Lifecycle
 
-_DISABLING_CLAUSES = (" SUSPEND", " SET ENABLED = FALSE", " SET DISABLED = TRUE", " SET PIPE_EXECUTION_PAUSED = TRUE")
 _LABEL = "planned"
 _SECRET_VALUES = list(prerequisites.SECRETS["texts"].values())
 
@@ -69,21 +68,23 @@ class PlannedLifecycle(Lifecycle):
         self.history += [f"  {problem}"] if problem else []
         assert not any(value[:15] in each for value in _SECRET_VALUES for each in planned), "a secret is shown"
         if any(each.action is PlanAction.DENY for each in entries):
-            # A denied binding does not block the other bindings of its resource, which must be applied as planned.
-            is_as_planned = not written or (self._kind.has_bindings and _is_same(sorted(planned), sorted(written)))
-            # A denied change does not delay the statement that disables or suspends the object.
-            is_as_planned = is_as_planned or all(each.endswith(_DISABLING_CLAUSES) for each in written)
-            assert (problem and is_as_planned) or not is_admitted, "the plan denies a change that is applied"
+            assert problem or not is_admitted, "the plan denies a change that is applied"
+            # A denial does not delay the other bindings of the resource, or a statement that disables its object.
+            assert self._is_as_planned(planned, written) or not is_admitted, "the denied plan has other statements"
         elif problem and not (written and problem.startswith(Reason.DRIFT_DETECTED)):
             # Only Snowflake can tell that it rejects a statement.
             assert written or any(each.reason for each in entries), f"the plan does not predict: {problem}"
             assert not written or any(_is_same([each], written[:1]) for each in planned), "a statement is not planned"
         else:
-            # The bindings of one resource are applied concurrently.
-            expected, sent = (sorted(each) if self._kind.has_bindings else each for each in (planned, written))
-            assert _is_same(expected, sent), "the plan has other statements"
+            assert self._is_as_planned(planned, written), "the plan has other statements"
             assert any(each.action.is_change for each in entries) or not written, "the plan has no change"
         return problem, written
+
+    def _is_as_planned(self, planned: Sequence[str], written: Sequence[str]) -> bool:
+        # The bindings of one resource are applied concurrently.
+        if self._kind.has_bindings:
+            return _is_same(sorted(planned), sorted(written))
+        return _is_same(planned, written)
 
     def _is_admitted(self, tree: SpecTree, metadata: dict[str, Any]) -> bool:
         """Return False if the webhook, which this environment lacks, would deny the edit."""

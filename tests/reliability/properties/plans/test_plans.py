@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.snowflake.dry_run.client import Recorded
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.planner import simulate
 from tests.reliability.properties.environment import PropertyEnvironment
 from tests.reliability.properties.generators.schemas import spec_node
 from tests.reliability.properties.lifecycles import LifecycleRunner
@@ -32,8 +32,12 @@ async def test_plan_prints_the_statements_that_applying_sends(env: PropertyEnvir
     pytest.fail(f"no lifecycle is complete; rejected: {runner.rejected}")
 
 
+def hide_statements(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Recorded, "statements", property(lambda _: []))
+
+
 async def test_missing_statement_is_detected(env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(simulate, "plan_create", lambda *_: [])
+    hide_statements(monkeypatch)
     runner = LifecycleRunner(lifecycle=PlannedLifecycle)
     await runner.run(env, KINDS["AccountRole"], "0", ["comment"])
     assert "the plan has other statements" in runner.failures[0]
@@ -54,6 +58,6 @@ async def test_denied_binding_does_not_block_the_other_bindings(env: PropertyEnv
 async def test_unplanned_statement_next_to_a_denied_binding_is_detected(
     env: PropertyEnvironment, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("freehold_cli.plan.grants.build_statements", lambda *_, **__: [])
-    with pytest.raises(AssertionError, match="the plan denies a change that is applied"):
+    hide_statements(monkeypatch)
+    with pytest.raises(AssertionError, match="the denied plan has other statements"):
         await apply_next_to_an_unmanaged_grant(env)

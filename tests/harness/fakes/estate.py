@@ -27,7 +27,9 @@ from tests.harness.fakes.reconciler_rig import ReconcilerRig
 _MAX_ROUNDS = 12
 
 
-async def plan_entries(kube: KubeClient, manifests: Sequence[Mapping[str, Any]], **options: Any) -> list[PlanEntry]:
+async def plan_entries(
+    kube: KubeClient | None, manifests: Sequence[Mapping[str, Any]], **options: Any
+) -> list[PlanEntry]:
     """Return the Snowflake entries of `freehold plan`. `options` are the fields of `PlanRequest`."""
     return list((await _plan(kube, manifests, **options)).entries)
 

@@ -19,6 +19,12 @@ class NotifyingApi(CrashingKube):
         super().__init__(FaultInjector())
         self.on_change: Callable[[Object | None, Object | None], None] = lambda _before, _after: None
 
+    def copy_from(self, other: NotifyingApi) -> None:
+        """Replace the objects and the time with those of another server."""
+        self.objects.clear()
+        self.objects.update(deep_copy(other.objects))
+        self.clock, self._versions = other.clock, other._versions
+
     def _store(self, path: ResourceType, body: dict[str, Any]) -> Object:
         metadata = body["metadata"]
         before = self.objects.get((path.plural, metadata.get("namespace", ""), metadata["name"]))

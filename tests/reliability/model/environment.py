@@ -20,7 +20,7 @@ from freehold.claims.acquire import garbage_collect
 from freehold.claims.model import CLAIM
 from freehold.claims.store import ClaimStore
 from freehold.kube.errors import ApiError
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
@@ -56,10 +56,15 @@ class ModelEnvironment:
         read_only: Mode of the process after the next restart.
     """
 
-    def __init__(self, account: SqlAccount, loop: asyncio.AbstractEventLoop) -> None:
+    def __init__(
+        self, account: SqlAccount, loop: asyncio.AbstractEventLoop, original: ModelEnvironment | None = None
+    ) -> None:
+        """The cluster is a copy of that of `original`, if there is one."""
         self.account, self.kube, self.delayed = account, NotifyingApi(), list[DelayedStatement]()
         self._loop = loop
         self.users = SimulatedUsers(self.kube, self.wait)
+        if original:
+            self.users.copy_from(original.users)
         self._skipped_seconds = 0.0
         self.read_only = False
         self.listener = ModelListener()
@@ -73,7 +78,7 @@ class ModelEnvironment:
         """Replace the process with a new one that has no in-memory state."""
         client = InterceptedClient(self.account, self.execute, self._now)
         deps = build_dependencies(self.kube, client, self._now, [], read_only=self.read_only)
-        paths = (CLAIM.path, PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
+        paths = (NAMESPACES, CLAIM.path, PROVIDER_CONFIG.path, *(kind.resource.path for kind in KINDS.values()))
         caches = {path.kind: FreshCache(self.kube, path) for path in paths}
         for cache in caches.values():
             cache.synced.set()

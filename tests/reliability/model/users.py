@@ -55,30 +55,41 @@ class SimulatedUsers:
         for kind in KINDS.values():
             self.apply_crd(kind.name)
 
+    def copy_from(self, other: SimulatedUsers) -> None:
+        """Continue in a copy of the cluster of other users."""
+        self._kube.copy_from(other._kube)
+        self._uids = other._uids
+
     # --- Actions ---
 
     def apply(
         self, key: Key, spec: Mapping[str, Any], *, webhook: bool, annotations: Mapping[str, str] | None = None
-    ) -> None:
-        """Simulate `kubectl apply`. `annotations`, named without Freehold's prefix, replace the existing ones."""
+    ) -> bool:
+        """Simulate `kubectl apply`. Return False if the webhook denies it.
+
+        `annotations`, named without Freehold's prefix, replace the existing ones.
+        """
         existing = self.get(key)
         if existing and existing.deleting:
-            return
+            return True
         path = KINDS[key.kind].resource.path
         metadata: dict[str, Any] = {"generation": 1, "uid": f"uid-{key}-{next(self._uids)}"}
         if existing:
             metadata = {**existing.metadata, "generation": existing.generation + (spec != existing.spec)}
         if annotations is not None:
             metadata["annotations"] = {PREFIX + name: value for name, value in annotations.items()}
+            owned = {"f:metadata": {"f:annotations": {f"f:{each}": {} for each in metadata["annotations"]}}}
+            metadata["managedFields"] = [{"manager": "kubectl", "operation": "Apply", "fieldsV1": owned}]
         if existing and metadata == existing.metadata:
-            return
+            return True
         new = Object(
             {"kind": key.kind, "metadata": {"namespace": key.namespace, "name": key.name, **metadata}, "spec": spec}
         )
         if webhook and self._denied(path, new, existing):
-            return
+            return False
         kept = {"status": existing.status} if existing else {}
         self._kube.put(path, key.name, key.namespace, metadata=metadata, spec=dict(spec), **kept)
+        return True
 
     def with_same_identity(self, key: Key, spec: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return a spec with the identity fields of the resource, if that exists."""

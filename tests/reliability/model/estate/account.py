@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import copy
+import itertools
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -11,7 +13,10 @@ from typing import NamedTuple
 from freehold.base import sql
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold_devstack.snowflake.catalog.store import Catalog
+from freehold_devstack.snowflake.catalog.store import Catalog, RecordChange
+from freehold_devstack.snowflake.engine.engine import Engine
+from freehold_devstack.snowflake.engine.journal import Journal
+from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.sql import errors
 from tests.harness.fakes.emulated_account import OUR_ROLE, SEED, InProcessAccount, SqlConnection
 from tests.reliability.model.estate.manifests import NEIGHBORS_TABLE
@@ -56,6 +61,23 @@ class EstateAccount(InProcessAccount):
         self.listings_time_out = False
         self.sql(f"GRANT CREATE USER, MANAGE GRANTS, APPLY MASKING POLICY, APPLY TAG ON ACCOUNT TO ROLE {OUR_ROLE}")
         self.sql("CREATE WAREHOUSE READING", OUR_ROLE)
+
+    @property
+    def journal(self) -> Journal:
+        return self._engine.journal
+
+    def copy(self) -> EstateAccount:
+        """Return an account with the same objects, grants and time, and an empty journal."""
+        other, catalog = copy.copy(self), self.catalog
+        other._engine = Engine(clock=itertools.count(self._engine.now() / 1000, 0.001).__next__)
+        other._engine.add_accounts(SeedAccount())
+        other._engine.journal = Journal()
+        other.catalog = other._engine.account(SEED.name).catalog = Catalog()
+        ids = range(catalog.next_id)
+        grants = [grant for each in ids for grant in (*catalog.grants_to(each), *catalog.future_grants_to(each))]
+        for record in (*map(catalog.__getitem__, ids), *grants):
+            other.catalog.apply(RecordChange(None, record))
+        return other
 
     async def connect(self) -> SqlConnection:
         connection = await super().connect()

@@ -35,10 +35,11 @@ from tests.reliability.model.estate.manifests import (
 )
 from tests.reliability.model.estate.observer import Observer
 from tests.reliability.model.estate.others import CHANGES, REVERSALS, statements
+from tests.reliability.model.estate.plans.check import PlanCheck
 from tests.reliability.model.estate.replay import Step, report, shrink
 from tests.reliability.model.estate.resources import gives_access, has_condition, is_ready, ready_condition
 from tests.reliability.model.faults import FaultInjector, FaultType, RequestFault
-from tests.reliability.model.machine import ModelMachine, run_machine, run_scenario
+from tests.reliability.model.machine import COMMIT_RUNS, ModelMachine, run_machine, run_scenario
 from tests.reliability.model.strategies import EVENTS
 from tests.reliability.model.users import NAMESPACES
 
@@ -46,6 +47,9 @@ MAX_ROUNDS = 16
 """Maximum reconcile rounds until the state must be stable."""
 
 TIME_TRAVEL_SECONDS = 86_400
+
+PLAN_INTERVAL = max(COMMIT_RUNS // 300, 1)
+"""One run in this many checks its plans. That triples the cost of a run, so a long test checks about 300."""
 
 P = ParamSpec("P")
 
@@ -142,10 +146,11 @@ class EstateMachine(ModelMachine):
         self.account = EstateAccount()
         self.env = ModelEnvironment(self.account, self._loop)
         self.env.listener = self.observer = Observer(self.env, self.account, trace)
+        self.plans = PlanCheck(self.env, self.account, trace)
         self.trace, self.steps, self.in_step = trace, list[Step](), False
         self.files: tuple[str, ...] = ()
         self.history: list[Commit] = []
-        self._webhook = True
+        self._webhook = self._planned = True
 
     def teardown(self) -> None:
         try:
@@ -153,6 +158,7 @@ class EstateMachine(ModelMachine):
             if self.files and sys.exception() is None:
                 self._finish()
                 self.reached.update(self.observer.reached)
+                self.reached.update(self.plans.counts)
         finally:
             if sys.exception() is not None:
                 self.failed[:] = self.steps
@@ -166,6 +172,7 @@ class EstateMachine(ModelMachine):
         existing=existing_grants,
         first=st.lists(grants, min_size=1, max_size=3),
         then=st.one_of(st.just(SETTLE), activities),
+        planned=st.sampled_from([each == 0 for each in range(PLAN_INTERVAL)]),
     )
     @_recorded
     def begin(
@@ -178,15 +185,19 @@ class EstateMachine(ModelMachine):
         existing: str | None,
         first: list[tuple[str, tuple[str, ...]]],
         then: Activity,
+        planned: bool = True,
     ) -> None:
-        """Create the objects, then the neighbor's `existing` grant, and then the grants and bindings."""
-        self.files, self._webhook = TOPICS[topic], webhook
+        """Create the objects, then the neighbor's `existing` grant, and then the grants and bindings.
+
+        If the run is `planned`, the plan of each of its commits is checked.
+        """
+        self.files, self._webhook, self._planned = TOPICS[topic], webhook, planned
         default, grace_period = deletion
         for each in NAMESPACES:
             self.env.users.apply_namespace(each)
             values = {"gracePeriod": f"{grace_period}s", **({"default": default} if default else {})}
             self.env.users.configure_provider(each, values, abandon=False)
-        self.history.append(Commit({each: Manifest(each in NAMED, by_name=by_name) for each in self.files}))
+        self._push(Commit({each: Manifest(each in NAMED, by_name=by_name) for each in self.files}))
         self._sync()
         for resource in self.env.users.resources:
             self._run([resource.key])
@@ -237,7 +248,7 @@ class EstateMachine(ModelMachine):
     @rule(order=orders, then=activities)
     @_recorded
     def revert(self, order: str, then: Activity) -> None:
-        self.history.append(self.history[-2])
+        self._push(self.history[-2])
         self._sync(order)
         self._act(then)
 
@@ -302,6 +313,8 @@ class EstateMachine(ModelMachine):
         self._webhook = webhook
         if confirmed:
             self.env.users.confirm_recreation(self._head.key("table"))
+        if confirmed and self._planned:
+            self.plans.check(self._head.render(), None)
         self._act(then)
 
     @precondition(_has_grants)
@@ -429,9 +442,15 @@ class EstateMachine(ModelMachine):
         self, changes: dict[str, dict[str, Any]], then: Activity, order: str = "apply first", *, complete: bool = True
     ) -> None:
         files = {name: replace(each, **changes.get(name, {})) for name, each in self._head.files.items()}
-        self.history.append(Commit(files))
+        self._push(Commit(files))
         self._sync(order, None if complete else changes.keys())
         self._act(then)
+
+    def _push(self, commit: Commit) -> None:
+        """Add a commit to the history, and check its plan."""
+        if self._planned:
+            self.plans.check(commit.render(), self._head.render() if self.history else None)
+        self.history.append(commit)
 
     def _sync(self, order: str = "apply first", only: Container[str] | None = None) -> None:
         """Apply the last commit and prune the resources that it lacks. A denied manifest is applied again later."""

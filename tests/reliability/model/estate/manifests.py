@@ -9,6 +9,7 @@ from typing import Any
 
 from freehold.kube.objects import Key
 from tests.harness.permissions import ACCESS_FOR_ALL
+from tests.reliability.model.users import PREFIX
 
 GRANT = "GrantPrivilegesToAccountRole"
 ACCESS = "RoleAccess"
@@ -88,6 +89,16 @@ class Commit:
         target = f"-{TARGETS.index(manifest.target)}" if file in GRANTS else ""
         kind = ACCESS if file in GRANTS and manifest.target == PATTERN else KIND_OF[file]
         return Key(kind, manifest.namespace, f"{file}-{manifest.resource}{target}")
+
+    def render(self) -> dict[Key, dict[str, Any]]:
+        """Return the manifests of the files that are present. Parents come first."""
+        rendered = {}
+        for file in (name for name, each in self.files.items() if each.present):
+            key = self.key(file)
+            annotations = {PREFIX + name: value for name, value in self.annotations(file).items()}
+            metadata = {"name": key.name, "namespace": key.namespace, "annotations": annotations}
+            rendered[key] = {"kind": key.kind, "metadata": metadata, "spec": self.spec(file)}
+        return rendered
 
     def parts(self, file: str) -> tuple[str, ...]:
         """Return the qualified name of the object that a file declares."""

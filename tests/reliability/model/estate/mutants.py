@@ -1,4 +1,4 @@
-"""Bugs injected into the reconciler, all of which the state machine for commits must detect."""
+"""Bugs injected into the reconciler and the plan, all of which the state machine for commits must detect."""
 
 from __future__ import annotations
 
@@ -10,10 +10,21 @@ from unittest.mock import AsyncMock, patch
 from freehold.admission.grant_rules import declared_rule
 from freehold.claims import succession
 from freehold.claims.confirmation import Tokens
+from freehold.kube.memory import MemoryApi, ScratchApi
+from freehold.kube.objects import Object
+from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.dry_run.changes import Changes
+from freehold.snowflake.dry_run.client import DryRunClient
 from freehold.snowflake.observer import preflight
 from freehold.snowflake.planner import decide_deletion
 from freehold.snowflake.planner.grants import decision, instances
+from freehold_cli.plan import session, snowflake
+from freehold_cli.plan.cluster import PlanApi, path_of
+from freehold_cli.plan.output import Plan
+from freehold_cli.plan.session import PlanRequest
+from freehold_controllers.snowflake.dry_run import assumed
 from freehold_controllers.snowflake.managed import delete, rename
+from freehold_controllers.snowflake.managed.context import Dependencies
 from freehold_controllers.snowflake.managed.grants import handler
 
 
@@ -23,6 +34,30 @@ def _returning(owner: object, name: str, value: object) -> Callable[[], Abstract
 
 def _skipped(owner: object, name: str) -> Callable[[], AbstractContextManager[Any]]:
     return lambda: patch.object(owner, name, AsyncMock(return_value=None))
+
+
+def _in_plan(mutant: Callable[[], AbstractContextManager[Any]]) -> Callable[[], AbstractContextManager[Any]]:
+    """Return a mutant of the reconciler that the controllers do not have."""
+    plan = session.plan_snowflake
+
+    async def mutated(api: PlanApi, request: PlanRequest) -> Plan:
+        with mutant():
+            return await plan(api, request)
+
+    return lambda: patch.object(session, "plan_snowflake", mutated)
+
+
+async def _send(client: DryRunClient, *arguments: Any, **options: Any) -> StatementResult:
+    return await client._snowflake.execute(*arguments, **options)
+
+
+def _delete_in_cluster(api: PlanApi, resource: Object) -> None:
+    assert isinstance(api.cluster, MemoryApi)
+    api.cluster.remove(path_of(resource.key), resource.name, resource.namespace)
+
+
+async def _without_claims(_deps: Dependencies, resource: Object) -> Object:
+    return resource
 
 
 MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
@@ -38,5 +73,14 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "an existing grant needs no adoption": lambda: patch.object(
         handler, "declared_rule", lambda *arguments, **_: declared_rule(*arguments, takeover=True)
     ),
+    "the plan does not prune": _returning(PlanApi, "request_deletion", None),
+    "the plan does not wait for the grace period": _returning(ScratchApi, "skip", None),
+    "the plan ignores the rules that keep a grant": _in_plan(_returning(decision, "kept_by", frozenset())),
+    "the plan ignores the contents of a schema": _in_plan(_skipped(preflight, "check_contents")),
+    "the plan does not show its revocations to later reads": _returning(Changes, "revoke", None),
+    "the plan sends its statements": lambda: patch.object(DryRunClient, "execute", _send),
+    "the plan deletes resources in the cluster": lambda: patch.object(PlanApi, "request_deletion", _delete_in_cluster),
+    "--base omits indirect dependents": _returning(snowflake, "_find_dependents", set()),
+    "base manifests get no claims": lambda: patch.object(assumed, "assume_applied", _without_claims),
 }
 """Patches by description of the injected bug."""

@@ -6,9 +6,10 @@ import json
 import sys
 from operator import methodcaller as step
 
-from tests.reliability.model.estate.machine import SETTLE, EstateMachine, play, run_commits
+from tests.reliability.model.estate.machine import PLAN_INTERVAL, SETTLE, EstateMachine, play, run_commits
 from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.observer import SITUATIONS
+from tests.reliability.model.estate.plans.check import COUNTS, ORDER_DECIDES, SNOWFLAKE_REJECTS
 from tests.reliability.model.estate.replay import parse
 from tests.reliability.model.machine import COMMIT_RUNS, run_scenario
 
@@ -20,9 +21,13 @@ def test_commits_lose_no_data_and_leave_no_access() -> None:
     reached = EstateMachine.reached
     reached.clear()
     run_commits(COMMIT_RUNS)
-    sys.stdout.write(json.dumps({"runs": COMMIT_RUNS, **{each: reached[each] for each in SITUATIONS}}) + "\n")
+    names = (*SITUATIONS, *COUNTS, ORDER_DECIDES, SNOWFLAKE_REJECTS)
+    sys.stdout.write(json.dumps({"runs": COMMIT_RUNS, **{each: reached[each] for each in names}}) + "\n")
+    # Each run has at least two commits.
+    assert reached["plans compared"] >= 2 * COMMIT_RUNS // PLAN_INTERVAL
+    assert reached[ORDER_DECIDES] + reached[SNOWFLAKE_REJECTS] <= reached["plans compared"] / 10
     if COMMIT_RUNS >= RUNS_FOR_ALL_SITUATIONS:
-        assert [each for each in SITUATIONS if not reached[each]] == []
+        assert [each for each in (*SITUATIONS, *COUNTS) if not reached[each]] == []
 
 
 def test_new_resource_waits_for_a_released_claim_that_is_two_renames_behind() -> None:

@@ -18,9 +18,11 @@ DATABASE, SCHEMA, TABLE = map(TOPICS["grants"].index, ("database", "schema", "ta
 ACCESS_REMAINS = "the role still has"
 
 
-def begin(*targets: str, default: str | None = None, grace_period: int = 0, existing: str | None = None) -> Step:
+def begin(
+    *targets: str, default: str | None = None, grace_period: int = 0, existing: str | None = None, planned: bool = False
+) -> Step:
     first = [(each, ("SELECT",)) for each in targets]
-    options = {"by_name": False, "webhook": True, "existing": existing, "first": first}
+    options = {"by_name": False, "webhook": True, "existing": existing, "first": first, "planned": planned}
     return step("begin", topic="grants", deletion=(default, grace_period), **options, then=SETTLE)
 
 
@@ -62,6 +64,39 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
     "a dropped object is forgotten": (ACCESS_REMAINS, [begin("table"), remove_around("drops")]),
     "an existing grant needs no adoption": ("Ready without adoption", [begin("table", existing="grants on our table")]),
     "kept grants are revoked": ("revokes what", [begin("all in schema", "table"), remove_grants("grant1")]),
+    "the plan does not prune": (
+        "the plan omits effects: .*revoke",
+        [begin("table", planned=True), remove_grants("grant1")],
+    ),
+    "the plan does not wait for the grace period": (
+        "the plan omits effects: .*, and denies resources that are applied",
+        [begin("table", grace_period=15, planned=True), remove_grants("grant1")],
+    ),
+    "the plan ignores the rules that keep a grant": (
+        "the plan shows effects that do not happen: .*revoke",
+        [begin("all in schema", "table", planned=True), remove_grants("grant1")],
+    ),
+    "the plan ignores the contents of a schema": (
+        "the plan shows effects that do not happen: .*drop .*passes resources that are blocked",
+        [begin(default="Delete", planned=True), remove(TABLE, SCHEMA)],
+    ),
+    "the plan does not show its revocations to later reads": (
+        "the plan denies resources that are applied",
+        [begin("table", planned=True), remove_grants("grant1")],
+    ),
+    "the plan sends its statements": ("the plan has written to the account", [begin(planned=True)]),
+    "the plan deletes resources in the cluster": (
+        "the plan has written to the cluster",
+        [begin(planned=True), remove(TABLE)],
+    ),
+    "--base omits indirect dependents": (
+        "the plan with --base passes resources that are blocked",
+        [begin("table", planned=True), remove(SCHEMA)],
+    ),
+    "base manifests get no claims": (
+        "the plan without a cluster omits effects",
+        [begin("table", planned=True), remove_grants("grant1")],
+    ),
 }
 """For each mutant, a part of the violation's message and the steps."""
 

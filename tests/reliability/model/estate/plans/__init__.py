@@ -1,0 +1,1 @@
+"""The check that the plan of a commit equals its apply."""

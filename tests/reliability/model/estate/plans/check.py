@@ -1,0 +1,208 @@
+"""Compares the plan of a commit with its apply.
+
+Both start from a copy of the run, with all its drift, pending work and traces of faults. The planned statements are
+executed in one copy of the account, and the controllers settle in another. The two must have the same effects, and
+the plan must deny exactly the resources that the webhook denies or that end blocked.
+"""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from freehold.api.annotations import CONFIRM
+from freehold.kube.conditions import is_current
+from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold.snowflake.provider.config import PROVIDER_CONFIG
+from freehold_cli.plan.output import PlanAction
+from freehold_devstack.snowflake.engine.journal import OK
+from tests.harness.fakes.emulated_account import OUR_ROLE
+from tests.harness.fakes.reconciler import SETTINGS
+from tests.reliability.model.environment import ModelEnvironment
+from tests.reliability.model.estate.account import EstateAccount
+from tests.reliability.model.estate.manifests import KIND_OF, file_of
+from tests.reliability.model.estate.plans.effects import Effect, NamedGrant, effects_of, last_grants
+from tests.reliability.model.estate.plans.planning import Planned, plan
+from tests.reliability.model.estate.plans.replica import Manifests, Replica
+from tests.reliability.model.estate.resources import ready_condition
+
+COUNTS = (
+    "plans compared",
+    "plans with effects",
+    "plans with a revocation",
+    "plans with a denial",
+    "plans with pending work",
+    "plans with --base",
+    "plans without a cluster",
+)
+"""The counts that the random runs must reach."""
+
+ORDER_DECIDES = "plans that equal only some orders"
+"""The count of commits whose result depends on the order of reconciles, as when two new resources declare one object.
+
+The plan must equal the result of one order. This never excuses a drop that the plan omits.
+"""
+
+SNOWFLAKE_REJECTS = "plans with a statement that Snowflake rejects"
+"""The count of commits with a planned statement that fails. It must also be sent and fail in the apply."""
+
+_RANDOM_ORDERS = 8
+_BASE_INTERVAL = 3
+"""Every third commit is also planned with --base."""
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """The effects of a commit, the resources that it leaves denied or blocked, and the statements that fail."""
+
+    effects: set[Effect]
+    blocked: set[Key]
+    rejected: set[str]
+
+    def difference(self, applied: Result) -> str:
+        """Describe how this result of a plan differs from that of the apply. Return "" if it does not."""
+        parts = {
+            "shows effects that do not happen": self.effects - applied.effects,
+            "omits effects": applied.effects - self.effects,
+            "denies resources that are applied": self.blocked - applied.blocked,
+            "passes resources that are blocked": applied.blocked - self.blocked,
+            "has statements that cannot be executed": self.rejected - applied.rejected,
+        }
+        return ", and ".join(f"{text}: {sorted(map(str, each))}" for text, each in parts.items() if each)
+
+
+class PlanCheck:
+    """Checks the commits of one run.
+
+    Attributes:
+        counts: The `COUNTS` so far.
+    """
+
+    def __init__(self, env: ModelEnvironment, account: EstateAccount, trace: Callable[[str], None]) -> None:
+        self._env, self._account, self._trace = env, account, trace
+        self.counts = Counter[str]()
+
+    def check(self, manifests: Manifests, base: Manifests | None) -> None:
+        """Assert that the plan of a commit equals its apply. Also plan it with a `base`, if that is fully applied."""
+        planned = self._plan(manifests, prune=True)
+        predicted = self._predict(planned)
+        order = next(orders := self._orders(manifests))
+        applied = self._apply(manifests, order)
+        if difference := predicted.difference(applied):
+            self._apply(manifests, order, self._trace)
+            hides_drop = any(each.verb == "drop" for each in applied.effects - predicted.effects)
+            if hides_drop or all(predicted.difference(self._apply(manifests, each)) for each in orders):
+                self._fail("the plan", planned, difference)
+            self.counts[ORDER_DECIDES] += 1
+            self._trace(f"    in another order of reconciles, the plan {difference}")
+        self._count(predicted)
+        if base is not None and self.counts["plans compared"] % _BASE_INTERVAL == 0 and self._is_applied(base):
+            self._check_with_base(manifests, base, predicted)
+
+    def _check_with_base(self, manifests: Manifests, base: Manifests, expected: Result) -> None:
+        variants: dict[str, dict[str, Any]] = {"with --base": {}}
+        # Only the cluster knows of the objects that no base manifest declares.
+        if not any("released" in each.spec for each in self._env.users.claims):
+            variants["without a cluster"] = {"cluster": False, "connection": SETTINGS}
+        for name, options in variants.items():
+            planned = self._plan(manifests, base=[*self._settings(), *base.values()], **options)
+            if difference := self._predict(planned).difference(expected):
+                self._fail(f"the plan {name}", planned, difference)
+            self.counts[f"plans {name}"] += 1
+
+    def _is_applied(self, base: Manifests) -> bool:
+        """Return True if the cluster has exactly these manifests, and the account has no drift from them."""
+        resources = self._env.users.resources
+        stored = {each.key: each.spec for each in resources if not _is_pending(each)}
+        if len(stored) != len(resources) or stored != {key: each["spec"] for key, each in base.items()}:
+            return False
+        if any(CONFIRM in each.annotations for each in resources):
+            return False
+        return self._apply(base, list(base)) == Result(set(), set(), set())
+
+    def _plan(self, manifests: Manifests, *, cluster: bool = True, **options: Any) -> Planned:
+        kube = self._env.kube if cluster else None
+        return plan(kube, self._account, [*self._settings(), *manifests.values()], **options)
+
+    def _settings(self) -> list[Mapping[str, Any]]:
+        """Return the manifests of the Namespaces and ProviderConfigs. With them, an empty namespace is pruned too."""
+        kinds = (NAMESPACES.kind, PROVIDER_CONFIG.kind)
+        stored = (Object(each) for each in self._env.kube.objects.values() if each["kind"] in kinds)
+        return [
+            {
+                "kind": each.kind,
+                "metadata": {"name": each.name, "namespace": each.namespace, "annotations": each.annotations},
+                "spec": each.spec,
+            }
+            for each in stored
+        ]
+
+    def _predict(self, planned: Planned) -> Result:
+        copy = self._account.copy()
+        executed = set[NamedGrant]()
+        for statement in planned.statements:
+            copy.sql(statement, OUR_ROLE)
+            if statement.startswith(("GRANT", "REVOKE")):
+                executed.update(last_grants(copy))
+        denied = {each.resource for each in planned.entries if each.action is PlanAction.DENY}
+        result = self._result(copy, denied)
+        # The access section is built from the effects of the entries, and not from their statements.
+        if not result.rejected and (differing := executed ^ planned.grants):
+            self._fail("the plan", planned, f"has effects that differ from its statements: {sorted(differing)}")
+        return result
+
+    def _apply(self, manifests: Manifests, order: Sequence[Key], trace: Callable[[str], None] | None = None) -> Result:
+        with Replica.of(self._env, self._account) as replica:
+            denied = replica.apply(manifests)
+            blocked = replica.settle(order)
+            if trace:
+                _trace_apply(replica, denied, blocked, trace)
+            return self._result(replica.account, denied | blocked)
+
+    def _result(self, copy: EstateAccount, blocked: set[Key]) -> Result:
+        rejected = {each.text for each in copy.journal.since() if each.outcome != OK and not each.is_read_only}
+        return Result(effects_of(self._account.catalog, copy), blocked, rejected)
+
+    def _orders(self, manifests: Manifests) -> Iterator[list[Key]]:
+        """Yield orders of reconciles. The second one has parents first, and then the deletions in reverse."""
+        removed = [each.key for each in self._env.users.resources if each.deleting or each.key not in manifests]
+        removed.sort(key=lambda each: (-list(KIND_OF).index(file_of(each)), each))
+        keys = [*(each for each in manifests if each not in removed), *removed]
+        shuffler = random.Random(self.counts["plans compared"])  # noqa: S311  # not for security
+        yield shuffler.sample(keys, len(keys))
+        yield keys
+        for _ in range(_RANDOM_ORDERS):
+            yield shuffler.sample(keys, len(keys))
+
+    def _count(self, result: Result) -> None:
+        conditions = {
+            "plans compared": True,
+            "plans with effects": result.effects,
+            "plans with a revocation": any(each.verb == "revoke" for each in result.effects),
+            "plans with a denial": result.blocked,
+            SNOWFLAKE_REJECTS: result.rejected,
+            "plans with pending work": any(map(_is_pending, self._env.users.resources)),
+        }
+        self.counts.update(name for name, condition in conditions.items() if condition)
+
+    def _fail(self, subject: str, planned: Planned, difference: str) -> None:
+        for each in (each for each in planned.entries if each.is_notable):
+            self._trace(f"    plan: {each.title}: {each.reason} {list(each.statements)}")
+        raise AssertionError(f"{subject} {difference}")
+
+
+def _is_pending(resource: Object) -> bool:
+    return resource.deleting or not is_current(resource, "Synced")
+
+
+def _trace_apply(replica: Replica, denied: set[Key], blocked: set[Key], trace: Callable[[str], None]) -> None:
+    for entry in (each for each in replica.account.journal.since() if not each.is_read_only):
+        trace(f"    apply: {entry.text} [{entry.outcome}]")
+    for key in sorted(denied):
+        trace(f"    apply: the webhook denies {key}")
+    for each in (each for each in replica.env.users.resources if each.key in blocked):
+        ready = ready_condition(each)
+        trace(f"    apply: {each.key} is {ready and ready.reason}: {ready and ready.message}")

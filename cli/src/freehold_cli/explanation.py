@@ -159,7 +159,9 @@ async def admit_change(
     subject = Subject(kind, resource, resource.parsed(kind.resource.spec), store.get, policy)
     request = subject.replacing(stored)
     findings = await admit(request, store, dry_run=False)
-    if request.old and resource.generation == request.old.resource.generation:
+    if request.old and (
+        resource.generation == request.old.resource.generation or not needs_admission(resource, stored)
+    ):
         return [each for each in findings if not each.blocks]
     if request.old and only_pauses(_with_defaults(request), _with_defaults(request.old)):
         return []

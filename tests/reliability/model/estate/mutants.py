@@ -80,7 +80,7 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "the plan does not show its revocations to later reads": _returning(Changes, "revoke", None),
     "the plan sends its statements": lambda: patch.object(DryRunClient, "execute", _send),
     "the plan deletes resources in the cluster": lambda: patch.object(PlanApi, "request_deletion", _delete_in_cluster),
-    "--base omits indirect dependents": _returning(snowflake, "_find_dependents", set()),
+    "--base omits dependents": _returning(snowflake, "dependencies", []),
     "base manifests get no claims": lambda: patch.object(assumed, "assume_applied", _without_claims),
 }
 """Patches by description of the injected bug."""

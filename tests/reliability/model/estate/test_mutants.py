@@ -89,7 +89,7 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
         "the plan has written to the cluster",
         [begin(planned=True), remove(TABLE)],
     ),
-    "--base omits indirect dependents": (
+    "--base omits dependents": (
         "the plan with --base passes resources that are blocked",
         [begin("table", planned=True), remove(SCHEMA)],
     ),

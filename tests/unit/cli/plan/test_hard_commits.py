@@ -176,6 +176,13 @@ async def test_stored_version_of_a_denied_manifest_is_planned() -> None:
     assert "set spec.previousName to 'A'" in entry.reason
 
 
+async def test_edit_of_a_terminating_resource_is_not_denied() -> None:
+    estate = await estate_with({})
+    estate.delete(estate.key("a"))
+    (entry,) = await estate.plan(resource("AccountRole", "a", name="B"))
+    assert (entry.action, entry.statements) == (PlanAction.DROP, ('DROP ROLE "A"',))
+
+
 CLIENT_SIDE = orjson.dumps({"metadata": {"annotations": {ABANDON: "true"}}}).decode()
 FIELDS = {"fieldsV1": {"f:metadata": {"f:annotations": {f"f:{ABANDON}": {}}}}}
 

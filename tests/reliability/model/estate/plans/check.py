@@ -24,7 +24,13 @@ from tests.harness.fakes.reconciler import SETTINGS
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import EstateAccount
 from tests.reliability.model.estate.manifests import KIND_OF, file_of
-from tests.reliability.model.estate.plans.effects import Effect, NamedGrant, effects_of, last_grants
+from tests.reliability.model.estate.plans.effects import (
+    Effect,
+    NamedGrant,
+    effects_of,
+    last_grants,
+    possible_revocations,
+)
 from tests.reliability.model.estate.plans.planning import Planned, plan
 from tests.reliability.model.estate.plans.replica import Manifests, Replica
 from tests.reliability.model.estate.resources import ready_condition
@@ -150,7 +156,10 @@ class PlanCheck:
         denied = {each.resource for each in planned.entries if each.action is PlanAction.DENY}
         result = self._result(copy, denied)
         # The access section is built from the effects of the entries, and not from their statements.
-        if not result.rejected and (differing := executed ^ planned.grants):
+        differing = executed ^ planned.grants
+        # A GRANT whose response was lost is revoked, although it may never have arrived.
+        differing -= {each for each in differing - executed if not each.is_made} - possible_revocations(copy.catalog)
+        if differing and not result.rejected:
             self._fail("the plan", planned, f"has effects that differ from its statements: {sorted(differing)}")
         return result
 

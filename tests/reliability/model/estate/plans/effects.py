@@ -40,15 +40,27 @@ def last_grants(account: EstateAccount) -> Iterator[NamedGrant]:
     catalog = account.catalog
     for change in account.journal.since()[-1].changes:
         if isinstance(grant := change.after or change.before, Grant):
-            on, to = (catalog.path(catalog[each]) for each in (grant.on, grant.to))
-            yield NamedGrant(change.after is not None, grant.privilege, on, to)
+            yield _named(catalog, grant, is_made=change.after is not None)
+
+
+def possible_revocations(catalog: Catalog) -> set[NamedGrant]:
+    """Return the revocation of each grant that exists."""
+    ids = range(catalog.next_id)
+    grants = (grant for each in ids for grant in (*catalog.grants_to(each), *catalog.future_grants_to(each)))
+    return {_named(catalog, each, is_made=False) for each in grants if catalog.is_live(catalog[each.on])}
+
+
+def _named(catalog: Catalog, grant: Grant, *, is_made: bool) -> NamedGrant:
+    return NamedGrant(is_made, grant.privilege, catalog.path(catalog[grant.on]), catalog.path(catalog[grant.to]))
 
 
 def effects_of(before: Catalog, copy: EstateAccount) -> set[Effect]:
     """Return the effects of all statements on a copy of an account. `before` is the catalog of the original.
 
-    A change that another statement undoes is still an effect. For an object that ends up dropped, only that counts,
-    because the controllers may drop it before or after its grants and attachments change.
+    A change that another statement undoes is still an effect, except where only the timing of the controllers decides:
+
+    - For an object that ends up dropped, only that counts. Its grants and attachments may change before or not at all.
+    - For a new object, only the grants that it keeps count. It may be created before a future grant is revoked.
     """
     reader, after = _Reader(before, copy.catalog), copy.catalog
     effects = {each for entry in copy.journal.since() for change in entry.changes for each in reader.read(change)}
@@ -74,7 +86,7 @@ class _Reader(NamedTuple):
 
     def read(self, change: RecordChange) -> Iterator[Effect]:
         record = change.after or change.before
-        if isinstance(record, Grant) and self._is_live(record.on) and self._is_live(record.to):
+        if isinstance(record, Grant) and self._counts(change, record):
             subject = f"future {record.future} in {self.label(record.on)}" if record.future else self.label(record.on)
             verb = "grant" if change.after else "revoke"
             yield Effect(verb, subject, f"{record.privilege} for {self.label(record.to)}")
@@ -83,6 +95,11 @@ class _Reader(NamedTuple):
             new = self._settings(record)
             for name in (each for each in old.keys() | new.keys() if old.get(each) != new.get(each)):
                 yield Effect("set", self.label(record.id), f"{name} = {new.get(name)}")
+
+    def _counts(self, change: RecordChange, grant: Grant) -> bool:
+        if not (self._is_live(grant.on) and self._is_live(grant.to)):
+            return False
+        return bool(self.before.get(grant.on) or (change.after and self.after.get_grant(grant.key)))
 
     def _is_live(self, object_id: int) -> bool:
         return self.after.is_live(self.after[object_id])

@@ -94,6 +94,7 @@ VARIABLE_PATTERNS: Mapping[tuple[str, str], Callable[[dict[str, Any]], Iterable[
     ("schedules", "self.last"): _attributes("last"),
     ("update", "pattern"): lambda _: [r"CREATE OR ALTER(?! VIEW \w)|unexpected '(?:OR|ALTER)'"],
     ("shard_key", "pattern"): lambda _: ["matches only the names of fields"],
+    ("names", "word"): lambda _: [r'(?<![\w$])(?:"DB"\."T"|DB\.T)(?![\w$])'],
     ("_handlers", "self.pattern"): _attributes("pattern"),
 }
 """The values of the patterns that are not constants, by module and expression."""

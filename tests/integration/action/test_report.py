@@ -98,7 +98,7 @@ def test_other_error_of_api_fails(runner: Runner) -> None:
         pytest.param([review("bob", "DISMISSED")], False, id="dismissed"),
         pytest.param([review("bob", commit=OLD_COMMIT)], False, id="earlier-commit"),
         pytest.param([review("jane")], False, id="same-person"),
-        pytest.param([review("stranger")], False, id="no-write-access"),
+        pytest.param([review("outsider")], False, id="no-write-access"),
         pytest.param([review("bob", user_type="Bot")], False, id="bot"),
     ],
 )

@@ -1,6 +1,6 @@
 """The grants of an account before and after a dry run, as far as they have been read. It does no I/O.
 
-All names are stored names, as in `Changes`. Only `named_graphs` has the names that a reviewer knows.
+All names are original names, as in `Changes`. Only `named_graphs` has the names that a reviewer knows.
 """
 
 from __future__ import annotations
@@ -78,23 +78,23 @@ class ChangedGrants:
     def _add_effect(self, effect: Effect) -> None:
         if isinstance(effect, Granted | Revoked):
             self._types |= {
-                self._to_stored(ObjectName.of(each)): each.type for each in effect.grants if not each.future
+                self._to_original(ObjectName.of(each)): each.type for each in effect.grants if not each.future
             }
             imported = (each for each in effect.grants if each.privilege == IMPORTED_PRIVILEGES)
-            self.shared.update(self._to_stored(ObjectName.of(each)).parts[0] for each in imported)
+            self.shared.update(self._to_original(ObjectName.of(each)).parts[0] for each in imported)
             return
         if effect.target.binding:
             return
         name = ObjectName(class_of(effect.kind.securable), effect.target.parts, effect.target.arguments)
-        stored = name if isinstance(effect, Dropped) else self._to_stored(name)
-        self._types[stored] = effect.kind.securable
+        original = name if isinstance(effect, Dropped) else self._to_original(name)
+        self._types[original] = effect.kind.securable
         if name.type == "USER":
-            self._add_user_effect(Principal(name.type, stored.parts), effect)
+            self._add_user_effect(Principal(name.type, original.parts), effect)
         elif name.type == "SHARE":
-            self._add_share_effect(Grant("USAGE", name.type, stored.parts), effect)
+            self._add_share_effect(Grant("USAGE", name.type, original.parts), effect)
 
-    def _to_stored(self, name: ObjectName) -> ObjectName:
-        return self.changes.to_stored(name) or name
+    def _to_original(self, name: ObjectName) -> ObjectName:
+        return self.changes.to_original(name) or name
 
     def _add_user_effect(self, user: Principal, effect: Effect) -> None:
         if isinstance(effect, Created):
@@ -221,13 +221,13 @@ class ChangedGrants:
         grant = held.grant._replace(parts=self._name(ObjectName.of(held.grant)))
         return held._replace(grantee=self.name(held.grantee), grant=grant)
 
-    def _name(self, stored: ObjectName) -> tuple[str, ...]:
+    def _name(self, original: ObjectName) -> tuple[str, ...]:
         """Return the current name. A dropped object keeps its own, which it shares with one that is created again."""
         parts: tuple[str, ...] = ()
-        for depth, part in enumerate(stored.parts, 1):
-            current = self.changes.names.get(stored.at(depth), part)
+        for depth, part in enumerate(original.parts, 1):
+            current = self.changes.names.get(original.at(depth), part)
             if current is None:
-                successor = self.changes.to_stored(stored.at(depth).named(*parts, part))
+                successor = self.changes.to_original(original.at(depth).named(*parts, part))
                 current = f"{part} (dropped)" if successor and not successor.is_new else part
             parts += (current,)
         return parts

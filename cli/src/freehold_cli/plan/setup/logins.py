@@ -215,7 +215,7 @@ class PlanConnector(Connector):
         def can_use(role: str) -> bool:
             # Snowflake does not know a role, or a grant of it, that only the plan has made.
             changes, named = self.changes(settings), ObjectName("ROLE", (role,))
-            return not (has_own_role or changes.to_stored(named) != named or named in changes.by_object)
+            return not (has_own_role or changes.to_original(named) != named or named in changes.by_object)
 
         user = str(config.status.get("user") or "")
         return PlanLogin(settings, provider.role or "", provider.account, user, _is_overridden(resolver), can_use)

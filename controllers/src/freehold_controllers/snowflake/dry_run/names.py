@@ -68,10 +68,10 @@ def find_removed(changes: Changes, object_type: str, parts: Parts) -> Missing | 
     container: Parts = ()
     for own_type, own in _levels(object_type, parts):
         name = ObjectName(class_of(own_type), own)
-        if (stored := changes.to_stored(name)) is None:
+        if (original := changes.to_original(name)) is None:
             new_name = changes.names.get(name.named(*container, own[-1]))
             return Missing(own_type, own, is_proved=True, is_removed=True, new_name=new_name)
-        container = stored.parts
+        container = original.parts
     return None
 
 
@@ -113,27 +113,27 @@ class NameLookup:
 
     async def _find_in_container(self, observer: Observer, object_type: str, parts: Parts) -> Missing | None:
         changes = self._dry_run.changes(observer.settings)
-        stored = changes.to_stored(ObjectName(class_of(object_type), parts))
-        if stored is None or changes.find_created(stored):
+        original = changes.to_original(ObjectName(class_of(object_type), parts))
+        if original is None or changes.find_created(original):
             return None
-        container, listed = stored.parts[:-1], set[str]()
-        if stored.is_new:
-            is_proved = changes.is_missing(stored)
+        container, listed = original.parts[:-1], set[str]()
+        if original.is_new:
+            is_proved = changes.is_missing(original)
         else:
             is_proved = True
-            for each in dict.fromkeys((object_type, *_ALSO_LISTED_AS.get(stored.type, ()))):
+            for each in dict.fromkeys((object_type, *_ALSO_LISTED_AS.get(original.type, ()))):
                 read = partial(list_names, replace(observer, snowflake=self._snowflake), each, container)
                 names = await self._listings.get((observer.settings, each, container), -math.inf, read)
-                if names and stored.parts[-1] in names:
+                if names and original.parts[-1] in names:
                     return None
                 listed.update(names or ())
                 is_proved &= names is not None
             is_proved = is_proved and (object_type in _LISTED_FOR_ALL or await observer.can_see_all())
-        created = [each for each in changes.created.get(container, ()) if each.type == stored.type]
+        created = [each for each in changes.created.get(container, ()) if each.type == original.type]
         if any(changes.names[each] == parts[-1] for each in created):
             # A new routine is recorded with its arguments.
             return None
-        siblings = map(changes.to_current, (*created, *(stored.named(*container, each) for each in listed)))
+        siblings = map(changes.to_current, (*created, *(original.named(*container, each) for each in listed)))
         return Missing(object_type, parts, is_proved, sorted(each.parts[-1] for each in siblings if each))
 
 

@@ -65,10 +65,10 @@ class PrivilegeLookup:
             SnowflakeError: Snowflake is unavailable.
         """
         changes = self._dry_run.changes(observer.settings)
-        own = changes.to_stored(ObjectName("ROLE", (observer.role,)))
+        own = changes.to_original(ObjectName("ROLE", (observer.role,)))
         if own is None:
             return False
-        wanted = [each._replace(on=stored) for each in privileges if (stored := changes.to_stored(each.on))]
+        wanted = [each._replace(on=original) for each in privileges if (original := changes.to_original(each.on))]
         roles = list(dict.fromkeys([Grantee.role(own.parts), Grantee.role(("PUBLIC",))]))
         # The list grows as inherited roles are found.
         for count, role in enumerate(roles):
@@ -84,7 +84,7 @@ class PrivilegeLookup:
 
 
 def _holds_unlisted(changes: Changes, role: Grantee, wanted: Privilege) -> bool:
-    """Return True if a role has a privilege by what it is, or from the dry run. Names are stored ones."""
+    """Return True if a role has a privilege by what it is, or from the dry run. Names are original ones."""
     name = wanted.on
     if wanted == Privilege("USAGE", ObjectName(*role)) or (role, name) == (_ACCOUNTADMIN, ACCOUNT):
         return True
@@ -122,7 +122,7 @@ def _granted_roles(changes: Changes, role: Grantee, listed: _Listed) -> Iterator
 
 
 async def _list_grants(observer: Observer, role: Grantee) -> _Listed | None:
-    """Return the grants of a role by its stored name, or None if the listing is cut or refused."""
+    """Return the grants of a role by its original name, or None if the listing is cut or refused."""
     if ObjectName(*role).is_new:
         return _Listed({})
     try:

@@ -216,7 +216,7 @@ def _may_be_detached(changes: Changes, row: Row, statements: Iterable[str]) -> b
     if len(parts) == 1:
         entity = changes.to_current(entity) or entity
     name = "ALTER ACCOUNT " if domain == "ACCOUNT" else qualified(entity.parts)
-    is_any_column = not column or changes.to_stored(entity) in changes.columns
+    is_any_column = not column or changes.to_original(entity) in changes.columns
     own = (each for each in statements if name in each)
     return any(is_any_column or quote(str(column)) in each or each.startswith("CREATE ") for each in own)
 

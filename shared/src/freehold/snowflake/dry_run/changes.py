@@ -1,7 +1,7 @@
 """The record of what a dry run has created, renamed, dropped, granted and revoked in one account.
 
-Everything is recorded under its *stored* name, which is the one that Snowflake has. Grants therefore follow a rename
-and end with a drop by themselves. An object that the dry run creates gets a stored name that no real object can have.
+Everything is recorded under its original name, which it still has in Snowflake. Grants therefore follow a rename and
+end with a drop by themselves. For an object that the dry run creates, it is a placeholder that no real name equals.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from freehold.snowflake.sql.privileges import show_grants_names
 Parts = tuple[str, ...]
 
 _NEW = "\0"
-"""Start of the stored name of a new object. No name in Snowflake contains it."""
+"""Start of the original name of a new object. No name in Snowflake contains it."""
 
 _SECURABLES = {kind.object_type: kind.securable for kind in KINDS.values()}
 
@@ -50,7 +50,7 @@ class ObjectName(NamedTuple):
 
     @property
     def is_new(self) -> bool:
-        """True for the stored name of an object that the dry run has created."""
+        """True for the original name of an object that the dry run has created."""
         return any(each.startswith(_NEW) for each in self.parts)
 
     def at(self, depth: int) -> ObjectName:
@@ -82,14 +82,14 @@ class Changes:
     """The changes to one account. Methods take current names, unless they say otherwise.
 
     Attributes:
-        created: The new objects by stored name, for each stored container that they are in at any depth.
-        names: The last name part of each object that was created or renamed, by stored name. None if it was dropped.
-        by_grantee, by_object: The changed grants with stored names, in two indexes. None means revoked.
-        owners: The new owner of each object or of its future objects, by the stored OWNERSHIP grant.
-        cleared: The stored objects whose earlier grants a transfer has revoked.
-        columns: For each altered table by stored name, the stored name of each column. None for a new column.
+        created: The new objects by original name, for each original container that they are in at any depth.
+        names: The last name part of each object that was created or renamed, by original name. None if it was dropped.
+        by_grantee, by_object: The changed grants with original names, in two indexes. None means revoked.
+        owners: The new owner of each object or of its future objects, by the original OWNERSHIP grant.
+        cleared: The original objects whose earlier grants a transfer has revoked.
+        columns: For each altered table by original name, the original name of each column. None for a new column.
         types: The types in `names`.
-        renamed: For each type with renamed objects, the stored names of the account-level ones by each printed form.
+        renamed: For each type with renamed objects, the original names of the account-level ones by each printed form.
     """
 
     created: defaultdict[Parts, dict[ObjectName, NewObject]] = field(default_factory=lambda: defaultdict(dict))
@@ -108,85 +108,89 @@ class Changes:
 
     # --- Names ---
 
-    def to_stored(self, name: ObjectName) -> ObjectName | None:
-        """Return the stored name of an object, or None if the dry run has dropped it or given it another name."""
-        stored: Parts = ()
+    def to_original(self, name: ObjectName) -> ObjectName | None:
+        """Return the original name of an object, or None if the dry run has dropped it or given it another name."""
+        original: Parts = ()
         for depth, part in enumerate(name.parts, 1):
-            occupant = self._occupants.get(name.at(depth).named(*stored, part), part)
+            occupant = self._occupants.get(name.at(depth).named(*original, part), part)
             if occupant is None:
                 return None
-            stored += (occupant,)
-        return name.named(*stored)
+            original += (occupant,)
+        return name.named(*original)
 
-    def to_current(self, stored: ObjectName) -> ObjectName | None:
-        """Return the name that a stored object has now, or None if it was dropped."""
+    def to_current(self, original: ObjectName) -> ObjectName | None:
+        """Return the name that an original object has now, or None if it was dropped."""
         if not self.names:
-            return stored
-        parts = [self.names.get(stored.at(depth), part) for depth, part in enumerate(stored.parts, 1)]
-        return None if None in parts else stored.named(*map(str, parts))
+            return original
+        parts = [self.names.get(original.at(depth), part) for depth, part in enumerate(original.parts, 1)]
+        return None if None in parts else original.named(*map(str, parts))
 
     def create(self, name: ObjectName, new: NewObject) -> None:
         """Record a new object."""
         if place := self._place_of(name):
-            stored = place.named(*place.parts[:-1], f"{_NEW}{len(self.names)}")
-            for depth in range(len(stored.parts)):
-                self.created[stored.parts[:depth]][stored] = new
+            original = place.named(*place.parts[:-1], f"{_NEW}{len(self.names)}")
+            for depth in range(len(original.parts)):
+                self.created[original.parts[:depth]][original] = new
             self.types.add(name.type)
-            self.names[stored], self._occupants[place] = name.parts[-1], stored.parts[-1]
+            self.names[original], self._occupants[place] = name.parts[-1], original.parts[-1]
 
     def rename(self, name: ObjectName, new_name: str | None) -> None:
         """Record the new last name part of an object, or with None that it is dropped."""
-        stored, place = self.to_stored(name), self._place_of(name)
-        if stored is None or place is None:
+        original, place = self.to_original(name), self._place_of(name)
+        if original is None or place is None:
             return
-        self.names[stored], self._occupants[place] = new_name, None
+        self.names[original], self._occupants[place] = new_name, None
         self.types.add(name.type)
         if new_name is not None:
-            self._occupants[place.named(*place.parts[:-1], new_name)] = stored.parts[-1]
-            forms = self.renamed.setdefault(stored.type, {})
-            if len(stored.parts) == 1 and not stored.is_new:
-                forms.update(dict.fromkeys(printed_forms(*stored.parts), stored))
+            self._occupants[place.named(*place.parts[:-1], new_name)] = original.parts[-1]
+            forms = self.renamed.setdefault(original.type, {})
+            if len(original.parts) == 1 and not original.is_new:
+                forms.update(dict.fromkeys(printed_forms(*original.parts), original))
 
     def _place_of(self, name: ObjectName) -> ObjectName | None:
-        """Return the name with the stored name of its container, or None if that is gone."""
-        container = self.to_stored(name.at(len(name.parts) - 1))
+        """Return the name with the original name of its container, or None if that is gone."""
+        container = self.to_original(name.at(len(name.parts) - 1))
         return name.named(*container.parts, name.parts[-1]) if container else None
 
-    def find_created(self, stored: ObjectName) -> NewObject | None:
-        """Return the new object with a stored name, or None."""
-        return self.created.get(stored.parts[:-1], {}).get(stored)
+    def find_created(self, original: ObjectName) -> NewObject | None:
+        """Return the new object with an original name, or None."""
+        return self.created.get(original.parts[:-1], {}).get(original)
 
-    def is_missing(self, stored: ObjectName) -> bool:
-        """Return True for a stored name in a new container, if the dry run has not created such an object there."""
-        database = self.find_created(stored.at(1)) if stored.is_new else None
+    def is_missing(self, original: ObjectName) -> bool:
+        """Return True for an original name in a new container, if the dry run has not created such an object there."""
+        database = self.find_created(original.at(1)) if original.is_new else None
         # A shared or secondary database has contents from the start.
-        return stored.is_new and not self.find_created(stored) and (not database or database.kind.name == "Database")
+        return (
+            original.is_new and not self.find_created(original) and (not database or database.kind.name == "Database")
+        )
 
     # --- Grants ---
 
-    def to_stored_grant(self, grantee: Grantee, grant: Grant) -> tuple[Grantee, Grant] | None:
-        """Return a grant with stored names, or None if its grantee or object is gone."""
-        return _with_names(grantee, grant, self.to_stored(ObjectName(*grantee)), self.to_stored(ObjectName.of(grant)))
+    def to_original_grant(self, grantee: Grantee, grant: Grant) -> tuple[Grantee, Grant] | None:
+        """Return a grant with original names, or None if its grantee or object is gone."""
+        return _with_names(
+            grantee, grant, self.to_original(ObjectName(*grantee)), self.to_original(ObjectName.of(grant))
+        )
 
     def to_current_grant(self, grantee: Grantee, grant: Grant) -> tuple[Grantee, Grant] | None:
-        """Return a stored grant with current names, or None if its grantee or object was dropped."""
+        """Return an original grant with current names, or None if its grantee or object was dropped."""
         return _with_names(grantee, grant, self.to_current(ObjectName(*grantee)), self.to_current(ObjectName.of(grant)))
 
     def grant(self, grantee: Grantee, state: GrantState) -> None:
         """Record a grant, or the new grant option of an existing one."""
-        if stored := self.to_stored_grant(grantee, state.grant):
-            grant = stored[1]._replace(privilege=show_grants_names(state.grant.privilege)[0])
-            self._set(stored[0], grant.canonical, state._replace(grant=grant))
+        if original := self.to_original_grant(grantee, state.grant):
+            grant = original[1]._replace(privilege=show_grants_names(state.grant.privilege)[0])
+            self._set(original[0], grant.canonical, state._replace(grant=grant))
 
     def revoke(self, grantee: Grantee, grant: Grant) -> None:
         """Record that a grant is gone."""
-        if stored := self.to_stored_grant(grantee, grant):
+        if original := self.to_original_grant(grantee, grant):
             for privilege in show_grants_names(grant.privilege):
-                self._set(stored[0], stored[1].canonical._replace(privilege=privilege), None)
+                self._set(original[0], original[1].canonical._replace(privilege=privilege), None)
 
     def transfer(self, state: GrantState, owner: Grantee | None, *, revokes_grants: bool = False) -> None:
         """Record the owner of the object of an OWNERSHIP grant. Only future objects can have none."""
-        if (name := self.to_stored(ObjectName.of(state.grant))) is None:
+        if (name := self.to_original(ObjectName.of(state.grant))) is None:
             return
         ownership = state.grant.canonical._replace(parts=name.parts)
         for grantee, grant in list(self.by_object.get(name, ())):
@@ -199,7 +203,7 @@ class Changes:
             self.grant(owner, state)
 
     def is_revoked(self, grantee: Grantee, grant: Grant) -> bool:
-        """Return True if a grant that Snowflake lists is gone. Both have stored names."""
+        """Return True if a grant that Snowflake lists is gone. Both have original names."""
         own, canonical = self.by_grantee.get(grantee, {}), grant.canonical
         if canonical in own:
             return own[canonical] is None

@@ -63,7 +63,7 @@ class Recorded:
 
 @dataclass
 class _Account:
-    """`written` has the objects and attachments that were created or altered, by stored target. None if removed."""
+    """`written` has the objects and attachments that were created or altered, by original target. None if removed."""
 
     changes: Changes = field(default_factory=Changes)
     written: dict[Hashable, Observation | None] = field(default_factory=dict)
@@ -226,7 +226,7 @@ class DryRunClient(SnowflakeClient):
     async def _alter(self, settings: ConnectionSettings, altered: Altered, tag: QueryTag) -> None:
         changes = self.changes(settings)
         self._write(settings, altered.kind, altered.target, altered.observed)
-        table = changes.to_stored(_name_of(altered.kind, altered.target))
+        table = changes.to_original(_name_of(altered.kind, altered.target))
         if table and table.type == "TABLE" and any(each.field.name == "columns" for each in altered.diffs):
             describe = sql.sql("DESCRIBE TABLE {name}", name=altered.target.name)
             listed = {row.get("name") for row in await self._query_if_readable(settings, describe, tag)}
@@ -265,7 +265,7 @@ class DryRunClient(SnowflakeClient):
         return tuple(await listings.read_changed(account.changes, query, read, account.now))
 
     async def query(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
-        return await self._read(settings, query, lambda stored: self._snowflake.query(settings, stored, tag))
+        return await self._read(settings, query, lambda original: self._snowflake.query(settings, original, tag))
 
     async def _query_if_readable(self, settings: ConnectionSettings, query: Sql, tag: QueryTag) -> tuple[Row, ...]:
         try:
@@ -300,22 +300,22 @@ class DryRunClient(SnowflakeClient):
         max_age: float = 0,
     ) -> Observation | None:
         account = self._account(settings)
-        changes, stored = account.changes, _stored_target(account.changes, kind, target)
+        changes, original = account.changes, _original_target(account.changes, kind, target)
         if kind.transfer and changes:
             row = kind.find_row(target, await self.query(settings, kind.build_show(target), tag))
             return Observation(row) if row else None
         if target.binding and (key := _key(changes, kind, target)) in account.written:
             return account.written[key]
-        if stored is None:
+        if original is None:
             return self._observe_new(changes, kind, target)
         observed = await self._snowflake.observe(
-            settings, kind, stored, depth, tag, details=details, not_before=not_before, max_age=max_age
+            settings, kind, original, depth, tag, details=details, not_before=not_before, max_age=max_age
         )
-        return observed and _renamed(changes, kind, stored, observed)
+        return observed and _renamed(changes, kind, original, observed)
 
     @staticmethod
     def _observe_new(changes: Changes, kind: Kind, target: Target) -> Observation | None:
-        name = None if target.binding else changes.to_stored(_name_of(kind, target))
+        name = None if target.binding else changes.to_original(_name_of(kind, target))
         new = changes.find_created(name) if name else None
         row = listings.object_row(changes, name, new) if name and new and new.kind.securable == kind.securable else None
         return Observation(row) if row else None
@@ -352,12 +352,14 @@ class DryRunClient(SnowflakeClient):
     ) -> AsyncGenerator[str, None]:
         """Yield the privileges that the dry run has granted to the role itself, and then those that it had."""
         changes = self.changes(settings)
-        stored = changes.to_stored(ObjectName("ROLE", (role or settings.role or "",)))
-        for grant, state in list(changes.by_grantee.get(Grantee("ROLE", stored.parts), {}).items()) if stored else ():
+        original = changes.to_original(ObjectName("ROLE", (role or settings.role or "",)))
+        for grant, state in (
+            list(changes.by_grantee.get(Grantee("ROLE", original.parts), {}).items()) if original else ()
+        ):
             if state and grant.type == "ACCOUNT":
                 yield grant.privilege
-        if stored and not stored.is_new:
-            async for each in self._snowflake.account_privileges(settings, tag, role and stored.parts[0]):
+        if original and not original.is_new:
+            async for each in self._snowflake.account_privileges(settings, tag, role and original.parts[0]):
                 yield each
 
 
@@ -375,8 +377,8 @@ def _name_of(kind: Kind, target: Target) -> ObjectName:
     return ObjectName(class_of(kind.securable), target.parts, target.arguments)
 
 
-def _stored_names(changes: Changes, binding: Binding) -> list[ObjectName | None]:
-    """Return the stored name for each name in a binding. None if it is gone, or is a new column."""
+def _original_names(changes: Changes, binding: Binding) -> list[ObjectName | None]:
+    """Return the original name for each name in a binding. None if it is gone, or is a new column."""
     names: list[ObjectName | None] = []
     for object_class, name in binding.names:
         own = ObjectName(class_of(object_class), name.parts, name.arguments)
@@ -385,34 +387,34 @@ def _stored_names(changes: Changes, binding: Binding) -> list[ObjectName | None]
             column = changes.columns[table].get(name.parts[0])
             names.append(own.named(column) if column else None)
         else:
-            names.append(changes.to_stored(own))
+            names.append(changes.to_original(own))
     return names
 
 
 def _key(changes: Changes, kind: Kind, target: Target) -> Hashable:
     """Return the key of an object or attachment, which a rename does not change."""
     if target.binding is None:
-        return changes.to_stored(_name_of(kind, target))
-    names = zip(_stored_names(changes, target.binding), target.binding.names, strict=True)
-    return target.binding.canonical[::2], tuple(stored or current for stored, current in names)
+        return changes.to_original(_name_of(kind, target))
+    names = zip(_original_names(changes, target.binding), target.binding.names, strict=True)
+    return target.binding.canonical[::2], tuple(original or current for original, current in names)
 
 
-def _stored_target(changes: Changes, kind: Kind, target: Target) -> Target | None:
+def _original_target(changes: Changes, kind: Kind, target: Target) -> Target | None:
     """Return the target as Snowflake has it, or None if it cannot exist there."""
     if not changes:
         return target
     if target.binding is None:
-        stored = changes.to_stored(_name_of(kind, target))
-        return replace(target, parts=stored.parts) if stored and not stored.is_new else None
+        original = changes.to_original(_name_of(kind, target))
+        return replace(target, parts=original.parts) if original and not original.is_new else None
     elements = list(target.binding.elements)
-    for index, stored in enumerate(_stored_names(changes, target.binding)):
-        if stored is None or stored.is_new:
+    for index, original in enumerate(_original_names(changes, target.binding)):
+        if original is None or original.is_new:
             return None
-        elements[2 * index + 1] = Name(stored.parts, stored.arguments)
+        elements[2 * index + 1] = Name(original.parts, original.arguments)
     return replace(target, binding=Binding(tuple(elements)))
 
 
-def _renamed(changes: Changes, kind: Kind, stored: Target, observed: Observation) -> Observation:
+def _renamed(changes: Changes, kind: Kind, original: Target, observed: Observation) -> Observation:
     """Return an observation with current names and the current owner."""
     if not changes:
         return observed
@@ -420,16 +422,16 @@ def _renamed(changes: Changes, kind: Kind, stored: Target, observed: Observation
     def rename(row: Row, object_class: str = "") -> Row:
         return with_current_names(changes, row, object_class) or row
 
-    row = rename(observed.row, "" if stored.binding else class_of(kind.securable))
+    row = rename(observed.row, "" if original.binding else class_of(kind.securable))
     details = observed.details and {
-        name: tuple(rename(each, listed) for listed in [listings.listed_class(kind, name, stored)] for each in rows)
+        name: tuple(rename(each, listed) for listed in [listings.listed_class(kind, name, original)] for each in rows)
         for name, rows in observed.details.items()
     }
     parameters = observed.parameters and {
         key: replace(each, value=str(rename({"key": key, "value": each.value})["value"]))
         for key, each in observed.parameters.items()
     }
-    row = listings.with_owner(changes, _name_of(kind, stored), row)
+    row = listings.with_owner(changes, _name_of(kind, original), row)
     return replace(observed, row=row, details=details, parameters=parameters)
 
 

@@ -1,6 +1,6 @@
 """The one function that applies the changes of a dry run to the result of a query.
 
-It reads the queries that Freehold builds, in which all names are quoted. Snowflake gets them with stored names.
+It reads the queries that Freehold builds, in which all names are quoted. Snowflake gets them with original names.
 """
 
 from __future__ import annotations
@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from datetime import datetime
+from fnmatch import fnmatchcase
 
 from freehold.api.resource import plural
 from freehold.base import sql
@@ -36,6 +37,7 @@ _OBJECTS = re.compile(
     re.DOTALL,
 )
 _NAMES = re.compile(rf"(?P<literal>{_LITERAL})|(?:(?P<type>[A-Z][A-Z ]*) )?(?P<name>{_NAME})", re.DOTALL)
+_LIKE_AS_GLOB = str.maketrans({"%": "*", "_": "?", "*": "[*]", "?": "[?]", "[": "[[]"})
 _DESCRIBE_TABLE = re.compile(rf"DESCRIBE TABLE ({_NAME})")
 
 
@@ -78,52 +80,52 @@ async def read_changed(changes: Changes, query: Sql, read: Read, now: datetime) 
     if (objects := _OBJECTS.fullmatch(query.text)) and objects["types"] in _CLASS_BY_LISTING:
         return await _read_objects(changes, objects, read, now)
     if described := _DESCRIBE_TABLE.fullmatch(query.text):
-        table = changes.to_stored(ObjectName("TABLE", split(described[1])))
+        table = changes.to_original(ObjectName("TABLE", split(described[1])))
         if table in changes.columns:
             return [{"name": each} for each in changes.columns[table]]
-    rows = await _read_stored(changes, query.text, read)
+    rows = await _read_original(changes, query.text, read)
     return [row for each in rows if (row := with_current_names(changes, each))]
 
 
-def object_row(changes: Changes, stored: ObjectName, new: NewObject) -> Row | None:
+def object_row(changes: Changes, original: ObjectName, new: NewObject) -> Row | None:
     """Return the SHOW row of a new object, or None if it was dropped again."""
-    if (current := changes.to_current(stored)) is None:
+    if (current := changes.to_current(original)) is None:
         return None
     *container, name = current.parts
     row = {**new.row, "name": name, **dict(zip(("database_name", "schema_name"), container, strict=False))}
     if current.arguments is not None:
         # SHOW quotes the containers only of functions and procedures.
         row |= {"arguments": with_arguments(name, current.arguments), "schema_name": quote(container[1])}
-    return with_owner(changes, stored, row)
+    return with_owner(changes, original, row)
 
 
-def with_owner(changes: Changes, stored: ObjectName, row: Row) -> Row:
+def with_owner(changes: Changes, original: ObjectName, row: Row) -> Row:
     """Return the SHOW row of an object with the owner that the dry run has given it, if any."""
-    owner = changes.owners.get(Grant("OWNERSHIP", stored.type, stored.parts, False, stored.arguments))
+    owner = changes.owners.get(Grant("OWNERSHIP", original.type, original.parts, False, original.arguments))
     return {**row, "owner": owner.parts[-1], "owner_role_type": owner.type.replace(" ", "_")} if owner else row
 
 
-async def _read_stored(changes: Changes, text: str, read: Read) -> Sequence[Row]:
-    """Send a query with stored names. One about a new object has no rows, and is not sent."""
+async def _read_original(changes: Changes, text: str, read: Read) -> Sequence[Row]:
+    """Send a query with original names. One about a new object has no rows, and is not sent."""
     named: list[ObjectName] = []
 
-    def to_stored(name: ObjectName) -> str:
-        if (stored := changes.to_stored(name)) is None:
+    def to_original(name: ObjectName) -> str:
+        if (original := changes.to_original(name)) is None:
             raise not_found(name)
-        named.append(stored)
-        return qualified(stored.parts)
+        named.append(original)
+        return qualified(original.parts)
 
     def replace(found: re.Match[str]) -> str:
         if found["name"]:
             # Without a type, the name is that of the database whose INFORMATION_SCHEMA is queried.
             name = ObjectName(class_of(found["type"] or "DATABASE"), split(found["name"]))
-            return found[0].removesuffix(found["name"]) + to_stored(name)
+            return found[0].removesuffix(found["name"]) + to_original(name)
         value = _parse_literal(found["literal"])
         if not re.fullmatch(_NAME, value):
             return found[0]
         names = [ObjectName(each, split(value)) for each in sorted({"", *changes.types})]
-        name = next((each for each in names if changes.to_stored(each) != changes.to_stored(names[0])), names[0])
-        return sql.literal(to_stored(name)).text
+        name = next((each for each in names if changes.to_original(each) != changes.to_original(names[0])), names[0])
+        return sql.literal(to_original(name)).text
 
     text = _NAMES.sub(replace, text)
     return () if any(each.is_new for each in named) else await read(sql.keywords(text))
@@ -135,23 +137,23 @@ async def _read_objects(changes: Changes, query: re.Match[str], read: Read, now:
     if query["like"] and object_class in changes.renamed:
         # The pattern applies to the current names.
         text = text.replace(query["like"], "", 1)
-    listed = await _read_stored(changes, text, read)
+    listed = await _read_original(changes, text, read)
     if len(listed) == SHOW_ROW_LIMIT:
         # The caller must see that the result is cut.
         return listed
-    rows, like = [], _like_pattern(query["pattern"] or "'%'")
+    rows, like = [], query["pattern"] or "'%'"
     for row in listed:
-        stored = _stored_name(object_class, row)
-        if not like.search(changes.names.get(stored) or stored.parts[-1]):
+        original = _original_name(object_class, row)
+        if not _is_like(changes.names.get(original) or original.parts[-1], like):
             continue
         if current := with_current_names(changes, row, object_class):
-            rows.append(with_owner(changes, stored, current))
+            rows.append(with_owner(changes, original, current))
         elif query["history"]:
             rows.append({**row, "dropped_on": row.get("dropped_on") or now})
-    container = changes.to_stored(ObjectName(CONTAINER_TYPES[len(parts)], parts))
-    for stored, new in changes.created[container.parts].items() if container and not query["page"] else ():
-        if query["types"] in _LISTED_AS[new.kind.name] and like.search(changes.names[stored] or ""):
-            rows += filter(None, [object_row(changes, stored, new)])
+    container = changes.to_original(ObjectName(CONTAINER_TYPES[len(parts)], parts))
+    for original, new in changes.created[container.parts].items() if container and not query["page"] else ():
+        if query["types"] in _LISTED_AS[new.kind.name] and _is_like(changes.names[original] or "", like):
+            rows += filter(None, [object_row(changes, original, new)])
     return rows
 
 
@@ -159,13 +161,13 @@ def _parse_literal(literal: str) -> str:
     return literal[1:-1].replace("''", "'").replace("\\\\", "\\")
 
 
-def _like_pattern(literal: str) -> re.Pattern[str]:
-    """Return the regular expression for the pattern of SHOW ... LIKE, which ignores case. Callers select their rows."""
-    escaped = re.escape(_parse_literal(literal))
-    return re.compile(escaped.replace("%", ".*").replace("_", "."), re.IGNORECASE | re.DOTALL)
+def _is_like(name: str, literal: str) -> bool:
+    """Return True if a name contains the pattern of SHOW ... LIKE, which ignores case. Callers select their rows."""
+    pattern = _parse_literal(literal).translate(_LIKE_AS_GLOB)
+    return fnmatchcase(name.upper(), f"*{pattern.upper()}*")
 
 
-def _stored_name(object_class: str, row: Row) -> ObjectName:
+def _original_name(object_class: str, row: Row) -> ObjectName:
     containers = row.get("database_name") or row.get("catalog_name"), row.get("schema_name")
     parts = (*(unquote(str(each)) for each in containers if each), str(row.get("name")))
     return ObjectName(object_class, parts, parse_argument_types(row) if "arguments" in row else None)
@@ -176,7 +178,7 @@ async def _read_grants(changes: Changes, query: re.Match[str], read: Read) -> Se
     current = ObjectName(class_of(object_type), split(name) if name else ())
     if arguments is not None:
         current = current._replace(arguments=split_arguments(arguments))
-    if (subject := changes.to_stored(current)) is None or changes.is_missing(subject):
+    if (subject := changes.to_original(current)) is None or changes.is_missing(subject):
         raise not_found(current)
     text = query[0].replace(name, qualified(subject.parts), 1) if name else query[0]
     listed = () if subject.is_new else await read(sql.keywords(text))
@@ -199,7 +201,7 @@ async def _read_grants(changes: Changes, query: re.Match[str], read: Read) -> Se
 def _changed_grants(
     changes: Changes, subject: ObjectName, relation: str, *, future: bool
 ) -> Iterator[tuple[tuple[Grantee, Grant], GrantState]]:
-    """Yield the grants that the dry run has made or changed, and that belong in a listing. Names are stored ones."""
+    """Yield the grants that the dry run has made or changed, and that belong in a listing. Names are original ones."""
     if relation == "TO":
         grantee = Grantee(subject.type, subject.parts)
         held = [(grantee, each) for each in changes.by_grantee.get(grantee, ())]

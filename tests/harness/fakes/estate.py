@@ -34,7 +34,7 @@ async def plan_entries(
     return list((await _plan(kube, manifests, **options)).entries)
 
 
-async def _plan(kube: KubeClient, manifests: Sequence[Mapping[str, Any]], **options: Any) -> Plan:
+async def _plan(kube: KubeClient | None, manifests: Sequence[Mapping[str, Any]], **options: Any) -> Plan:
     request = PlanRequest(manifests, options.pop("policy", LoginPolicy(SNOWFLAKE_HOSTS)), **options)
     return await session.plan_snowflake(PlanApi(kube), request)
 

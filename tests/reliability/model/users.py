@@ -78,7 +78,8 @@ class SimulatedUsers:
             metadata = {**existing.metadata, "generation": existing.generation + (spec != existing.spec)}
         if annotations is not None:
             metadata["annotations"] = {PREFIX + name: value for name, value in annotations.items()}
-            owned = {"f:metadata": {"f:annotations": {f"f:{each}": {} for each in metadata["annotations"]}}}
+            fields: dict[str, Any] = {f"f:{each}": {} for each in metadata["annotations"]}
+            owned = {"f:metadata": {"f:annotations": fields}}
             metadata["managedFields"] = [{"manager": "kubectl", "operation": "Apply", "fieldsV1": owned}]
         if existing and metadata == existing.metadata:
             return True

@@ -36,7 +36,6 @@ _NOTHING_IS_APPLIED = (
     "there is no cluster, so the manifests are only compared with the account, and existing objects count as managed. "
     "Use `--base` to see what is removed"
 )
-_OTHER_ACCOUNT = "a ProviderConfig names another account than the connection, which is used for all"
 _REMOVALS = frozenset({Risk.LOSES_ACCESS, Risk.DROPS_DATA, Risk.REMOVES_PROTECTION})
 
 
@@ -61,8 +60,8 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
     configs = PlanConfigs(api, request, snowflake, caches)
     logins = await configs.apply([*(Object(dict(each)) for each in manifests.values()), *removed], limiter)
     limited, now = configs.lift_drop_limits(), api.server_time
-    warnings = [_OTHER_ACCOUNT for _ in configs.other_accounts]
-    unknowns = [Unknown(f"{each} names another account than the connection") for each in configs.other_accounts]
+    warnings = [f"{each} names another account than the connection, which is used" for each in configs.other_accounts]
+    unknowns = [Unknown(each) for each in warnings]
 
     secrets = _read_secrets(api, request.declared)
     run, registry_warnings = await start_dry_run(api, snowflake, caches, logins, secrets)

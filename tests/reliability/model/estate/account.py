@@ -75,8 +75,10 @@ class EstateAccount(InProcessAccount):
         other.catalog = other._engine.account(SEED.name).catalog = Catalog()
         ids = range(catalog.next_id)
         grants = [grant for each in ids for grant in (*catalog.grants_to(each), *catalog.future_grants_to(each))]
-        for record in (*map(catalog.__getitem__, ids), *grants):
-            other.catalog.apply(RecordChange(None, record))
+        for each in ids:
+            other.catalog.apply(RecordChange(None, catalog[each]))
+        for grant in grants:
+            other.catalog.apply(RecordChange(None, grant))
         return other
 
     async def connect(self) -> SqlConnection:

@@ -21,7 +21,7 @@ from freehold.snowflake.planner.grants import decision, instances
 from freehold_cli.plan import session, snowflake
 from freehold_cli.plan.cluster import PlanApi, path_of
 from freehold_cli.plan.output import Plan
-from freehold_cli.plan.session import PlanRequest
+from freehold_cli.plan.request import PlanRequest
 from freehold_controllers.snowflake.dry_run import assumed
 from freehold_controllers.snowflake.managed import delete, rename
 from freehold_controllers.snowflake.managed.context import Dependencies

@@ -184,7 +184,7 @@ async def test_edit_of_a_terminating_resource_is_not_denied() -> None:
 
 
 CLIENT_SIDE = orjson.dumps({"metadata": {"annotations": {ABANDON: "true"}}}).decode()
-FIELDS = {"fieldsV1": {"f:metadata": {"f:annotations": {f"f:{ABANDON}": {}}}}}
+FIELDS: dict[str, Any] = {"fieldsV1": {"f:metadata": {"f:annotations": {f"f:{ABANDON}": {}}}}}
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 from typing import Any
 
@@ -49,7 +49,7 @@ COUNTS = (
 ORDER_DECIDES = "plans that equal only some orders"
 """The count of commits whose result depends on the order of reconciles, as when two new resources declare one object.
 
-The plan must equal the result of one order. This never excuses a drop that the plan omits.
+The plan must equal the result of one order. This never excuses a drop that a passing plan omits.
 """
 
 SNOWFLAKE_REJECTS = "plans with a statement that Snowflake rejects"
@@ -70,7 +70,7 @@ class Result:
 
     def difference(self, applied: Result) -> str:
         """Describe how this result of a plan differs from that of the apply. Return "" if it does not."""
-        parts = {
+        parts: dict[str, Set[object]] = {
             "shows effects that do not happen": self.effects - applied.effects,
             "omits effects": applied.effects - self.effects,
             "denies resources that are applied": self.blocked - applied.blocked,
@@ -99,7 +99,8 @@ class PlanCheck:
         applied = self._apply(manifests, order)
         if difference := predicted.difference(applied):
             self._apply(manifests, order, self._trace)
-            hides_drop = any(each.verb == "drop" for each in applied.effects - predicted.effects)
+            omitted = applied.effects - predicted.effects
+            hides_drop = not predicted.blocked and any(each.verb == "drop" for each in omitted)
             if hides_drop or all(predicted.difference(self._apply(manifests, each)) for each in orders):
                 self._fail("the plan", planned, difference)
             self.counts[ORDER_DECIDES] += 1

@@ -21,8 +21,8 @@ from freehold_cli.plan.output import Risk
 from freehold_cli.plan.review import indirect
 from tests.harness.fakes.estate import Estate
 from tests.unit.cli.cluster import RUNNER
+from tests.unit.cli.plan.review.test_review import NAMESPACE, Manifest, manifest
 from tests.unit.cli.plan.test_base import CONNECTION
-from tests.unit.cli.plan.test_review import NAMESPACE, Manifest, manifest
 
 GAINS, DROPS, PROTECTION = Risk.GAINS_ACCESS, Risk.DROPS_DATA, Risk.REMOVES_PROTECTION
 

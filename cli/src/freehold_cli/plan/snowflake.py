@@ -136,16 +136,26 @@ class SnowflakePlan:
         applied = [self._api.store_manifest(each, await self._api.find(key)) for key, each in manifests.items()]
         # Of two resources that declare one object, a stored one has precedence.
         applied.sort(key=lambda each: (not self._stored[each.key], rank(each.kind, False), each.key))
-        for resource in self._progress.each("Checking admission", applied):
-            key, stored = resource.key, self._stored[resource.key]
-            if cause := _find_denied_dependency(resource, denied):
-                self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
-            elif messages := await self._admit(resource, stored, manifests):
-                self._denied[key] = replace(deny(manifests[key], messages), notes=tuple(self._notes[key]))
-            if key in self._denied and stored:
-                self._api.store(stored)
-            elif key in self._denied:
-                self._api.remove(path_of(key), key.name, key.namespace)
+        pending = applied
+        while pending:
+            known = set(self._denied)
+            for resource in self._progress.each("Checking admission", pending):
+                await self._take_back_if_denied(resource, manifests, denied)
+            # A manifest may have been admitted only because of one that was taken back later.
+            taken_back = self._denied.keys() - known
+            pending = [e for e in applied if e.key not in self._denied and _find_denied_dependency(e, taken_back)]
+
+    async def _take_back_if_denied(self, resource: Object, manifests: Manifests, denied: Collection[Key]) -> None:
+        key, stored = resource.key, self._stored[resource.key]
+        self._notes.pop(key, None)
+        if cause := _find_denied_dependency(resource, denied):
+            self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
+        elif messages := await self._admit(resource, stored, manifests):
+            self._denied[key] = replace(deny(manifests[key], messages), notes=tuple(self._notes[key]))
+        if key in self._denied and stored:
+            self._api.store(stored)
+        elif key in self._denied:
+            self._api.remove(path_of(key), key.name, key.namespace)
 
     async def _admit(self, resource: Object, stored: Object | None, declared: Collection[Key]) -> Sequence[str]:
         """Return the messages of a denial, or none. Warnings become notes."""

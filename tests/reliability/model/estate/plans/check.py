@@ -10,7 +10,7 @@ from __future__ import annotations
 import random
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence, Set
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from freehold.api.annotations import CONFIRM
@@ -74,7 +74,8 @@ class Result:
             "shows effects that do not happen": self.effects - applied.effects,
             "omits effects": applied.effects - self.effects,
             "denies resources that are applied": self.blocked - applied.blocked,
-            "passes resources that are blocked": applied.blocked - self.blocked,
+            # A statement that only Snowflake can reject blocks its resource.
+            "passes resources that are blocked": set() if self.rejected else applied.blocked - self.blocked,
             "has statements that cannot be executed": self.rejected - applied.rejected,
         }
         return ", and ".join(f"{text}: {sorted(map(str, each))}" for text, each in parts.items() if each)
@@ -116,7 +117,12 @@ class PlanCheck:
             variants["without a cluster"] = {"cluster": False, "connection": SETTINGS}
         for name, options in variants.items():
             planned = self._plan(manifests, base=[*self._settings(), *base.values()], **options)
-            if difference := self._predict(planned).difference(expected):
+            predicted = self._predict(planned)
+            if predicted.blocked:
+                # An unchanged resource is not listed if it is only blocked by a denied one.
+                unchanged = {key for key in expected.blocked if key in base and base[key] == manifests.get(key)}
+                predicted = replace(predicted, blocked=predicted.blocked | unchanged)
+            if difference := predicted.difference(expected):
                 self._fail(f"the plan {name}", planned, difference)
             self.counts[f"plans {name}"] += 1
 

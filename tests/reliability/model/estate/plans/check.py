@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -49,7 +49,8 @@ COUNTS = (
 ORDER_DECIDES = "plans that equal only some orders"
 """The count of commits whose result depends on the order of reconciles, as when two new resources declare one object.
 
-The plan must equal the result of one order. This never excuses a drop that a passing plan omits.
+The plan must equal the result of one order. This never excuses a drop that a passing plan omits. If a commit fails
+while earlier work is unfinished, timers also decide how far that work gets, so its plan only has to fail too.
 """
 
 SNOWFLAKE_REJECTS = "plans with a statement that Snowflake rejects"
@@ -100,15 +101,21 @@ class PlanCheck:
         applied = self._apply(manifests, order)
         if difference := predicted.difference(applied):
             self._apply(manifests, order, self._trace)
-            omitted = applied.effects - predicted.effects
-            hides_drop = not predicted.blocked and any(each.verb == "drop" for each in omitted)
-            if hides_drop or all(predicted.difference(self._apply(manifests, each)) for each in orders):
+            if not self._order_decides(predicted, applied, (self._apply(manifests, each) for each in orders)):
                 self._fail("the plan", planned, difference)
             self.counts[ORDER_DECIDES] += 1
             self._trace(f"    in another order of reconciles, the plan {difference}")
         self._count(predicted)
         if base is not None and self.counts["plans compared"] % _BASE_INTERVAL == 0 and self._is_applied(base):
             self._check_with_base(manifests, base, predicted)
+
+    def _order_decides(self, predicted: Result, applied: Result, others: Iterable[Result]) -> bool:
+        """Return True if timing explains why a plan differs from an apply. `others` are applies in other orders."""
+        if not predicted.blocked and any(each.verb == "drop" for each in applied.effects - predicted.effects):
+            return False
+        if predicted.blocked and applied.blocked and any(map(_is_pending, self._env.users.resources)):
+            return True
+        return not all(predicted.difference(each) for each in others)
 
     def _check_with_base(self, manifests: Manifests, base: Manifests, expected: Result) -> None:
         variants: dict[str, dict[str, Any]] = {"with --base": {}}

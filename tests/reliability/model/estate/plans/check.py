@@ -172,7 +172,8 @@ class PlanCheck:
         # The access section is built from the effects of the entries, and not from their statements.
         differing = executed ^ planned.grants
         # A GRANT whose response was lost is revoked, although it may never have arrived.
-        differing -= {each for each in differing - executed if not each.is_made} - possible_revocations(copy.catalog)
+        kept = possible_revocations(copy.catalog) - {each._replace(is_made=False) for each in executed}
+        differing -= {each for each in differing - executed if not each.is_made} - kept
         if differing and not result.rejected:
             self._fail("the plan", planned, f"has effects that differ from its statements: {sorted(differing)}")
         return result

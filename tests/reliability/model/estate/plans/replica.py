@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager
 from typing import Any
 
 from freehold.api.annotations import CONFIRM
+from freehold.api.reasons import Reason
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
 from tests.harness.claim_records import without_create_attempt
@@ -66,7 +67,7 @@ class Replica:
             self._run([each for each in order if each in waiting])
             if self._state() != state:
                 state, waits = self._reconcile(order), list(_WAITS)
-        return {each.key for each in self.env.users.resources if each.deleting or not is_current(each, "Synced")}
+        return {each.key for each in self.env.users.resources if _is_blocked(each)}
 
     def _reconcile(self, order: Sequence[Key]) -> object:
         """Reconcile in rounds until one changes nothing, and return the state."""
@@ -88,6 +89,13 @@ class Replica:
         claims = {each.name: without_create_attempt(each.spec) for each in users.claims}
         reasons = {each.key: (ready := ready_condition(each)) and ready.reason for each in users.resources}
         return claims, reasons, sum(bool(each.changes) for each in self.account.journal.since())
+
+
+def _is_blocked(resource: Object) -> bool:
+    """Return True unless a resource is in sync, or waits for a later commit to remove the one that it replaces."""
+    ready = ready_condition(resource)
+    is_postponed = ready is not None and ready.reason == Reason.TRANSFER_PENDING
+    return resource.deleting or not (is_postponed or is_current(resource, "Synced"))
 
 
 def _may_wait(resource: Object) -> bool:

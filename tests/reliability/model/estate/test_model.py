@@ -194,3 +194,13 @@ def test_claims_follow_an_interrupted_rename_that_is_finished_after_the_rename_o
         step("rename_and_remove", renamed=[20, 1], removed=49, then=("concurrent", 692, None)),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_restored_grant_is_revoked_although_its_rule_was_applied_from_another_namespace() -> None:
+    options = {"by_name": False, "webhook": False, "existing": None, "first": [("all in schema", ("SELECT",))]}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("move_namespace", transfer=True, order="apply first", then=SETTLE),
+        step("others_around_removal", change=("schema", "drops"), between=SETTLE, whole=False, then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

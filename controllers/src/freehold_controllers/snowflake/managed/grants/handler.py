@@ -286,7 +286,10 @@ class ResourcePlan:
         if remaining is None:
             await handle.release()
             return None
-        await handle.update(grant=remaining.model_copy(update={"pending": None}))
+        # The rule is removed again with this login. The one that applied it may belong to an earlier holder.
+        login = {"provider": "/".join(removed.managed.provider), "role": self.rules[rule.binding].client.role}
+        proof = remaining.proof and remaining.proof.model_copy(update=login)
+        await handle.update(grant=remaining.model_copy(update={"pending": None, "proof": proof}))
         if removed.managed.object.deleting and not handle.spec.released:
             await handle.mark_released(removed.managed.object.uid, None)
         return None

@@ -58,6 +58,11 @@ class Scheduler:
         self._listed_at, self._listed_count = monotonic(), 0
         self._update_caches, api.watcher = api.watcher or (lambda _before, _after: None), self._on_change
 
+    async def start(self, keys: Iterable[Key]) -> None:
+        """Reconcile without letting time pass, so that no wait ends before the other resources have had their turn."""
+        self._queue.update(keys)
+        await self._drain()
+
     async def run(self, keys: Iterable[Key]) -> None:
         """Reconcile until each resource has succeeded, or is blocked whatever time passes."""
         self._queue.update(keys)

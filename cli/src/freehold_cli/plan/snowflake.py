@@ -114,7 +114,7 @@ class SnowflakePlan:
         await self._read_all_ahead(admitted)
         self._progress.add(_PLANNING, len(admitted))
         # A spec that has the new name of another object is only valid once that is renamed.
-        await self._scheduler.run([key for key in admitted if _is_renamed(self._stored[key], manifests.get(key))])
+        await self._scheduler.start([key for key in admitted if _is_renamed(self._stored[key], manifests.get(key))])
         await self._scheduler.run(key for key in admitted if key not in self._scheduler.outcomes)
         await self._scheduler.run(self._find_referring(removed))
         await self._skip_hidden()

@@ -204,3 +204,13 @@ def test_restored_grant_is_revoked_although_its_rule_was_applied_from_another_na
         step("others_around_removal", change=("schema", "drops"), between=SETTLE, whole=False, then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_grant_on_a_moved_schema_is_not_revoked_before_an_edited_entry_is_applied() -> None:
+    first = [("all in schema", ("INSERT",)), ("all and future", ("SELECT", "INSERT"))]
+    options = {"by_name": False, "webhook": False, "existing": None, "first": first}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("others_around_removal", change=("schema", "moves"), between=SETTLE, whole=False, then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -103,14 +103,15 @@ class GrantPlanner:
         decisions = decide(rules, (), account, proof)
         if contested := {held for each in decisions for held in each.contested}:
             # A proof precedes its GRANT, so the claims are read after the grants.
-            only_bulk = not any(each.selection.trace.renamed or each.rule.is_bulk for each in decisions)
+            has_moved = any(each.selection.trace.renamed for each in decisions)
+            only_bulk = not (has_moved or any(each.rule.is_bulk for each in decisions))
             grantees = {grantee for grantee, _ in contested}.union(
                 each.rule.grantee for each in decisions if each.contested
             )
             others = await cluster.list_rules(grantees, only_bulk=only_bulk)
             others += _find_followers(cluster, grantees, rules, others, account.objects)
             account = await self.with_objects_of(contested, others, account)
-            overlapping = [each for each in others if _may_concern(each, contested, account)]
+            overlapping = [each for each in others if _may_concern(each, contested, account, has_moved=has_moved)]
             complete = partial(self._complete, cluster, account.objects, rules[0].holder.namespace)
             others = await run_concurrently([partial(complete, each) for each in overlapping])
             decisions = decide(rules, others, account, proof) if others else decisions
@@ -299,8 +300,11 @@ def _find_followers(
     return [each for binding, each in found.items() if binding not in listed]
 
 
-def _may_concern(rule: GrantRule, grants: Collection[Held], account: Account) -> bool:
-    """Return True if a rule selects one of the grants, or may be fed by a future grant among them."""
-    if not rule.is_applied and any(grant.future for _, grant in grants):
+def _may_concern(rule: GrantRule, grants: Collection[Held], account: Account, *, has_moved: bool) -> bool:
+    """Return True if a rule selects one of the grants, or may once it is applied.
+
+    A new rule may be fed by a future grant, and follows an object that `has_moved` if an earlier rule has recorded it.
+    """
+    if not rule.is_applied and (has_moved or any(grant.future for _, grant in grants)):
         return True
     return not select(rule, account).grants.keys().isdisjoint(grants)

@@ -123,3 +123,10 @@ def test_added_privilege_interrupts_no_access_while_the_database_has_another_nam
     _, renamed, edited, removed = play([*parse(history), _others(("database", "renames")), edit, REMOVE_ALL])
     assert edited == renamed != set()
     assert removed == set()
+
+
+def test_exactly_named_table_keeps_its_grant_if_a_pattern_that_also_selects_it_is_removed() -> None:
+    declared = "[('other table', ('INSERT',)), ('tables', ('SELECT', 'INSERT'))]"
+    history = f"begin(scope='DATABASE', existing=[], declared={declared})"
+    *_, kept = play([*parse(history), _others(("schema", "renames")), Step("remove", {"items": ["tables"]})])
+    assert [each for each in kept if "SCHEMA_X.DBT" in each] != []

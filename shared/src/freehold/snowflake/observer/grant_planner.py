@@ -245,6 +245,10 @@ class GrantPlanner:
                     instances.listings_with(rule.selectors, types, grant) - account.objects.listings.keys()
                 )
         grantees = {grantee for (grantee, _), found in candidates.items() if found}
+        # An exactly named object must be found even if another rule selects it now, because that one may be removed.
+        grantees -= {
+            each for rule, trace in traces.items() if _has_lost(rule, trace, account) for each in trace.grantees
+        }
         for other in await cluster.list_rules(grantees, only_bulk=False) if grantees else ():
             # Whether a future rule selects a grant depends on the time of its object.
             certain = [each for each in other.selectors if other.is_applied and not each.only_later]
@@ -280,6 +284,12 @@ class GrantPlanner:
         if role is None:
             return replace(rule, grantable=frozenset())
         return rule if role == observer.role else replace(rule, grantable=await read_grantable(observer, rule, role))
+
+
+def _has_lost(rule: GrantRule, trace: instances.Trace, account: Account) -> bool:
+    """Return True if an exactly named object of a rule is missing, and no other object has taken its name."""
+    missing = (each for each in trace.missing if instances.is_exact(rule, each))
+    return any(account.objects.created_on(each.type, each.name) is None for each in missing)
 
 
 def _find_followers(

@@ -32,6 +32,9 @@ MAX_CONCURRENT_RESOURCES = 32
 _MAX_RETRIES = 200
 """Number of times that a blocked resource is retried because others have made progress."""
 
+_MAX_WAKES = 20
+"""Number of those retries that a changed claim or dependency can cause. Blocked resources may wake one another."""
+
 Reconcile = Callable[[Object, float], Awaitable[Outcome]]
 """Reconciles a resource once, with listings that were read after a monotonic time."""
 
@@ -52,7 +55,7 @@ class Scheduler:
         self._api, self._run, self._reconcile = api, run, reconcile
         self._queue: set[Key] = set()
         self._woken: set[Key] = set()
-        self._retries = Counter[Key]()
+        self._retries, self._wakes = Counter[Key](), Counter[Key]()
         self._progress_at: dict[Key, tuple[int, ...]] = {}
         self._finished: set[Key] = set()
         self._listed_at, self._listed_count = monotonic(), 0
@@ -93,7 +96,8 @@ class Scheduler:
             for layer in _by_references(batch):
                 await run_concurrently([partial(self._run_one, each) for each in layer], limit=MAX_CONCURRENT_RESOURCES)
             await _follow_pointers(follower)
-            self._retry(self._woken)
+            self._wakes.update(self._woken)
+            self._retry(each for each in self._woken if self._wakes[each] <= _MAX_WAKES)
             self._woken.clear()
             if not self._queue:
                 self._retry(key for key, each in self._progress_at.items() if each != self._progress)
@@ -118,6 +122,8 @@ class Scheduler:
         self.outcomes[key] = outcome = await self._reconcile(resource, self._listed_at)
         while outcome.blocked and outcome.blocked.reason is Reason.IN_PROGRESS:
             self.outcomes[key] = outcome = await self._reconcile(resource, math.inf)
+        # A blocked resource may acquire and release some of its claims each time.
+        self._woken.discard(key)
         self._queue.update(self._run.find_affected(resource, recorded.effects[known:]) - {key})
         if outcome.blocked is None:
             self._finished.add(key)

@@ -214,3 +214,18 @@ def test_grant_on_a_moved_schema_is_not_revoked_before_an_edited_entry_is_applie
         step("others_around_removal", change=("schema", "moves"), between=SETTLE, whole=False, then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_plan_denies_the_second_of_two_resources_that_wait_for_one_grant() -> None:
+    first = [("neighbor's table", ("SELECT",)), ("table", ("INSERT",)), ("table", ("SELECT", "INSERT"))]
+    options = {"by_name": False, "webhook": True, "existing": None, "first": first, "planned": True}
+    rename = {"order": "apply first", "replaces": False}
+    late = ("concurrent", 106, (-2, "timeout, late delivery", "replaces its table"))
+    steps = [
+        step("begin", topic="grants", deletion=("Delete", 0), **options, then=SETTLE),
+        step("rename_resources", file=None, **rename, then=late),
+        step("rename_resources", file=7, **rename, then=SETTLE),
+        step("rename_resources", file=None, **rename, then=SETTLE),
+        step("move_privilege", files=["grant2", "grant1", "grant3"], then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -29,7 +29,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.worker import RetryableError
-from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.released_claims import MAX_FIRST_DELAY, ReleasedClaimCollector
 from tests.harness.fakes.clock import ManualClock, VirtualLoop
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlAccount, SqlConnection
@@ -87,7 +87,7 @@ class ModelEnvironment:
             self._deps.claim_index.on_change(None, each)
         for each in self.users.resources:
             self._deps.unready.on_change(None, each)
-        self._reconcile = ManagedReconciler(self._deps)
+        self._reconcile = build_reconciler(self._deps)
         self._last_reconciled: dict[Key, float] = {}
 
     def reconcile(self, key: Key, injector: FaultInjector | None = None, *, resync: bool = False) -> None:

@@ -8,6 +8,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import timedelta
 
+from freehold.base.identifiers import qualified
+from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Instance, Snapshot
@@ -70,6 +72,8 @@ class DataInvariant:
         racing: Objects that were created during the current reconciles. A DROP of their container cannot spare them.
         unobserved: Those that a neighbor has created since tables were last listed. No DROP of their name can spare
             them, which is a limit that docs/security/threat-model.md describes.
+        ambiguous: Objects that others have created with Freehold's role while its own CREATE of that name had an
+            unknown outcome. Nothing distinguishes them from the result of that CREATE.
     """
 
     def __init__(self, env: ModelEnvironment) -> None:
@@ -83,6 +87,7 @@ class DataInvariant:
         self.adopters: set[str] = set()
         self.racing: set[Instance] = set()
         self.unobserved: set[Instance] = set()
+        self.ambiguous: set[Instance] = set()
         self._retried: set[WriteStatement] = set()
 
     def on_send(self, request: Request) -> None:
@@ -123,6 +128,10 @@ class DataInvariant:
         created = set(after.objects.values()) - set(before.objects.values())
         self.racing |= created
         self.unobserved |= created
+        claims = (ClaimSpec.model_validate(each.spec) for each in self._env.users.claims)
+        attempts = {each.identity.fqn: each.lifecycle.create_attempt for each in claims}
+        pending = {name for name, each in attempts.items() if each and each.pending_since}
+        self.ambiguous |= {each for each in created if qualified(each.parts) in pending}
         renamed = after.renamed_since(before)
         self.displaced |= renamed | after.restored_since(before)
         if not any(each.type in ("database", "schema") for each in renamed):
@@ -130,7 +139,7 @@ class DataInvariant:
 
     def on_ready(self, resource: Object, instance: Instance) -> None:
         """Check that a resource may manage the object for which it has just become Ready."""
-        adopts = resource.uid in self.adopters
+        adopts = resource.uid in self.adopters or instance in self.ambiguous
         if adopts and instance not in self.namespaces:
             self.namespaces[instance] = {resource.namespace}
         assert instance in self.namespaces, f"{resource.key} manages {instance} without adoption"

@@ -23,8 +23,8 @@ _END_OF_KEY = re.compile(r"[^\w-]|$")
 _NAME_PATTERNS = (
     re.compile(r'"[^"]+"(?:\."[^"]+")*'),
     re.compile(r"(?<!\w)'[^']+'"),
-    re.compile(r"(?<=\w/)[\w.-]*\w"),
-    re.compile(r"\b[A-Z][A-Z\d_$.]*[A-Z\d_$]\b"),
+    re.compile(r"(?<=\w/)\w+(?:[.-]\w+)*"),
+    re.compile(r"(?<![\w$.])[A-Z][A-Z\d_$]++(?:\.[A-Z\d_$]+)*(?![a-z])"),
 )
 """The forms of a name in a message, the most reliable first: quoted, after its namespace, or in uppercase."""
 

@@ -45,7 +45,7 @@ _NEEDED_FOR = {
 """The clause for which Snowflake requires an account privilege of `Kind.privileges`, if no other right replaces it."""
 
 _ALLOW_SOME_ALTER = ("MODIFY", "OPERATE", "WRITE", "MODIFY PROGRAMMATIC AUTHENTICATION METHODS")
-_QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*'|"[^"]*\"""", re.DOTALL)
+_QUOTED = re.compile(r"""'(?:[^'\\]|\\.?)*'?|"[^"]*"?""", re.DOTALL)
 _ATTACHMENT = re.compile(r"(?:POLICY|TAG)\b")
 _MAY_DETACH = re.compile(r"^CREATE |^DROP | POLICY\b| DROP COLUMN ")
 

@@ -27,9 +27,11 @@ _NAME_COLUMNS = (
 """The columns that have the parts of one name."""
 
 _TEXT_LABELS = ("default_", "comment")
-_PART = r'(?:"(?:[^"]|"")+"|[\w$-]+)'
-_DOTTED_NAME = re.compile(rf"{_PART}(?:\.{_PART})+")
-_LIST_ITEM = re.compile(r"""(?<!\.)"(?:[^"]|"")+"(?!\.)|[^\s,=()\[\]{}'"]+""")
+# A closing quote is optional, so that a search never fails and starts again.
+_QUOTED = r'(?:"[^"]*"?)+'
+_PART = rf"(?:{_QUOTED}|[\w$-]+)"
+_NAME = re.compile(rf"{_PART}(?:\.{_PART})*")
+_LIST_ITEM = re.compile(rf"""{_QUOTED}(?:\.{_PART})*|[^\s,=()\[\]{{}}'"]+(?:(?<=\.){_QUOTED})?""")
 _SQL_TEXT = re.compile(r"[\w)*]\s+[\w(*\"']")
 
 
@@ -79,7 +81,7 @@ def _rename_cell(changes: Changes, row: Row, column: str) -> object:
         is_about_type = object_type.rpartition(" ")[2].lower() in label or (object_type, label) == ("ROLE", "owner")
         if is_about_type and column not in ("property", "key"):
             value = _rename_unqualified(changes, forms, value)
-    return _DOTTED_NAME.sub(lambda found: _rename_dotted(changes, found[0]), value)
+    return _NAME.sub(lambda found: _rename_dotted(changes, found[0]), value)
 
 
 def _unquoted(text: str) -> str:
@@ -101,6 +103,8 @@ def _rename_unqualified(changes: Changes, forms: Mapping[str, ObjectName], text:
 def _rename_dotted(changes: Changes, text: str) -> str:
     """Return a qualified name with current parts. A suffix stays, as in `DB.S.SEQUENCE.NEXTVAL`."""
     printed = re.findall(_PART, text)
+    if len(printed) < 2 or text.count('"') % 2:
+        return text
     parts = tuple(map(unquote, printed[:3]))
     name = _guess_type(changes, parts) if parts[2:] else ObjectName(class_of("SCHEMA"), parts)
     current = changes.to_current(name)

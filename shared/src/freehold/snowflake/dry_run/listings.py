@@ -36,7 +36,10 @@ _OBJECTS = re.compile(
     rf"(?: IN (?:ACCOUNT|(?:DATABASE|SCHEMA) (?P<container>{_NAME})))?(?: LIMIT \d+)?(?P<page> FROM {_LITERAL})?",
     re.DOTALL,
 )
-_NAMES = re.compile(rf"(?P<literal>{_LITERAL})|(?:(?P<type>[A-Z][A-Z ]*) )?(?P<name>{_NAME})", re.DOTALL)
+# A closing quote is optional, so that a search never fails and starts again.
+_NAMES = re.compile(
+    r"""(?P<literal>'(?:[^'\\]|\\.?|'')*'?)|(?P<type>[A-Z][A-Z ]*)?(?P<name>(?:"[^"]*"?(?:\.(?="))?)+)?""", re.DOTALL
+)
 _LIKE_AS_GLOB = str.maketrans({"%": "*", "_": "?", "*": "[*]", "?": "[?]", "[": "[[]"})
 _DESCRIBE_TABLE = re.compile(rf"DESCRIBE TABLE ({_NAME})")
 
@@ -118,9 +121,9 @@ async def _read_original(changes: Changes, text: str, read: Read) -> Sequence[Ro
     def replace(found: re.Match[str]) -> str:
         if found["name"]:
             # Without a type, the name is that of the database whose INFORMATION_SCHEMA is queried.
-            name = ObjectName(class_of(found["type"] or "DATABASE"), split(found["name"]))
+            name = ObjectName(class_of((found["type"] or "DATABASE").strip()), split(found["name"]))
             return found[0].removesuffix(found["name"]) + to_original(name)
-        value = _parse_literal(found["literal"])
+        value = _parse_literal(found["literal"] or "")
         if not re.fullmatch(_NAME, value):
             return found[0]
         names = [ObjectName(each, split(value)) for each in sorted({"", *changes.types})]

@@ -24,7 +24,7 @@ from freehold.snowflake.sql import lexer
 # --- Finding the dependents ---
 
 # A double quote before a single one is the value of an option, as in FIELD_OPTIONALLY_ENCLOSED_BY = '"'.
-_PART = r"""(?:[A-Za-z_][A-Za-z0-9_$]*|(?:"(?!')[^"]*"?)+)"""
+_PART = r"""(?:[A-Za-z_][A-Za-z0-9_$]*|(?:"[^"'][^"]*"?)+)"""
 _NAME = re.compile(rf"(@?)({_PART}(?:\.{_PART}){{0,2}})")
 
 

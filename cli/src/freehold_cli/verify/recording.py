@@ -103,7 +103,8 @@ class Recorder:
             return True
         # The reconciler follows the grants of its role to find the account privileges.
         inherits = row.get("granted_on") == "ROLE" and row.get("privilege") == "USAGE"
-        return str(row["name"]).removeprefix('"').startswith(prefix) or row.get("granted_on") == "ACCOUNT" or inherits
+        is_own = any(str(row.get(each)).removeprefix('"').startswith(prefix) for each in ("name", "database_name"))
+        return is_own or row.get("granted_on") == "ACCOUNT" or inherits
 
     def _scrub(self, value: object) -> object:
         """Return a value as JSON data, without secrets and names."""

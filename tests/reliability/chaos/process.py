@@ -50,10 +50,10 @@ def _in_background(follow: Callable[..., Awaitable[None]]) -> Callable[..., Awai
     """Follow each pointer in its own task, so that a pointer that the proxy blocks does not block the others."""
     tasks: dict[object, asyncio.Future[None]] = {}
 
-    async def start(follower: PointerFollower, pointer: object, change: Any) -> None:
+    async def start(follower: PointerFollower, pointer: object, change: Any, *, is_needed: bool) -> None:
         task = tasks.pop(change, None)
         if task is None or not task.done():
-            tasks[change] = task or asyncio.ensure_future(follow(follower, pointer, change))
+            tasks[change] = task or asyncio.ensure_future(follow(follower, pointer, change, is_needed=is_needed))
         else:
             task.result()
 

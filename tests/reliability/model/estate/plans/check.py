@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -71,7 +71,7 @@ class Result:
 
     def difference(self, applied: Result) -> str:
         """Describe how this result of a plan differs from that of the apply. Return "" if it does not."""
-        parts: dict[str, Set[object]] = {
+        parts: dict[str, Collection[object]] = {
             "shows effects that do not happen": self.effects - applied.effects,
             "omits effects": applied.effects - self.effects,
             "denies resources that are applied": self.blocked - applied.blocked,

@@ -49,8 +49,8 @@ COUNTS = (
 ORDER_DECIDES = "plans that equal only some orders"
 """The count of commits whose result depends on the order of reconciles, as when two new resources declare one object.
 
-The plan must equal the result of one order. This never excuses a drop that a passing plan omits. If a commit fails
-while earlier work is unfinished, timers also decide how far that work gets, so its plan only has to fail too.
+The plan must equal the result of one order. This never excuses a drop that a passing plan omits. While earlier work
+is unfinished, timers decide too. A grant may then be interrupted, and the plan of a commit that fails only has to fail.
 """
 
 SNOWFLAKE_REJECTS = "plans with a statement that Snowflake rejects"
@@ -68,6 +68,12 @@ class Result:
     effects: set[Effect]
     blocked: set[Key]
     rejected: set[str]
+
+    def without_interruptions(self) -> Result:
+        """Return the result without the grants that are both revoked and made."""
+        revoked = (each for each in self.effects if each.verb == "revoke")
+        pairs = ({each, each._replace(verb="grant")} for each in revoked)
+        return replace(self, effects=self.effects.difference(*(each for each in pairs if each <= self.effects)))
 
     def difference(self, applied: Result) -> str:
         """Describe how this result of a plan differs from that of the apply. Return "" if it does not."""
@@ -113,8 +119,10 @@ class PlanCheck:
         """Return True if timing explains why a plan differs from an apply. `others` are applies in other orders."""
         if not predicted.blocked and any(each.verb == "drop" for each in applied.effects - predicted.effects):
             return False
-        if predicted.blocked and applied.blocked and any(map(_is_pending, self._env.users.resources)):
-            return True
+        if any(map(_is_pending, self._env.users.resources)):
+            both_fail = predicted.blocked and applied.blocked
+            if both_fail or not predicted.without_interruptions().difference(applied.without_interruptions()):
+                return True
         return not all(predicted.difference(each) for each in others)
 
     def _check_with_base(self, manifests: Manifests, base: Manifests, expected: Result) -> None:

@@ -40,6 +40,10 @@ class ErrorClass(Enum):
         return member
 
 
+NOT_VISIBLE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION})
+"""The errors of a query about an object that does not exist, or that the role may not see."""
+
+
 @dataclass(frozen=True, slots=True)
 class KnownError:
     """A group of Snowflake errors with the same meaning.

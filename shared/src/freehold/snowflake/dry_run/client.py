@@ -17,7 +17,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.effects import Altered, Created, Dropped, Effect, Granted, Renamed, Revoked
-from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS
 from freehold.snowflake.client.errors import ListingTimedOut, SnowflakeError
 from freehold.snowflake.client.reads.live_reads import LiveRows
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -38,7 +38,6 @@ from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.securables import type_for_plural
 
 _TICK = timedelta(milliseconds=1)
-_UNREADABLE = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION})
 
 
 @dataclass
@@ -139,7 +138,7 @@ class DryRunClient(SnowflakeClient):
             existing = await self.observe(settings, created.kind, created.target, "shallow", tag)
         except SnowflakeError as error:
             # A role that only reads may not see the container.
-            if error.error_class not in _UNREADABLE or not error.outcome_known:
+            if error.error_class not in NOT_VISIBLE_ERRORS or not error.outcome_known:
                 raise
             return
         if existing:
@@ -271,7 +270,7 @@ class DryRunClient(SnowflakeClient):
         try:
             return await self.query(settings, query, tag)
         except SnowflakeError as error:
-            if error.error_class not in _UNREADABLE:
+            if error.error_class not in NOT_VISIBLE_ERRORS:
                 raise
             return ()
 

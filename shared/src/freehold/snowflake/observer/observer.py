@@ -17,7 +17,7 @@ from freehold.base.identity import Name
 from freehold.base.sql import Sql
 from freehold.claims.model import OwnershipProof
 from freehold.snowflake.client.client import SnowflakeClient, inherited_roles
-from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS, ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, ListingTimedOut, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
@@ -257,8 +257,6 @@ class Observer:
         return bool(names) and all(names) and target.column not in names
 
 
-_NOT_VISIBLE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION})
-
 _FUTURE_GRANT_SCOPES = (Scope.SCHEMA, Scope.DATABASE)
 """Innermost first. Future grants in a schema override those in its database for the same object type ("GRANT
 <privileges>" and behavior change 1870 in the Snowflake documentation).
@@ -358,7 +356,7 @@ async def _query_if_visible(observer: Observer, query: Sql) -> Sequence[Row]:
     try:
         return await observer.query(query)
     except SnowflakeError as error:
-        if error.error_class not in _NOT_VISIBLE_ERRORS:
+        if error.error_class not in NOT_VISIBLE_ERRORS:
             raise
         return ()
 

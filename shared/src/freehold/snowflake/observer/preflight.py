@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 
 from freehold.api.reasons import Blocked, Reason
 from freehold.base import sql
-from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS, ErrorClass
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import DropBlocker
@@ -68,7 +68,7 @@ async def _was_parent_listed(observer: Observer, spec: SnowflakeSpec) -> bool:
         try:
             return await _parent_observer(observer, kind).was_listed(_PARENT_MAX_AGE_SECONDS)
         except SnowflakeError as error:
-            if error.error_class not in (ErrorClass.MISSING, ErrorClass.PERMISSION):
+            if error.error_class not in NOT_VISIBLE_ERRORS:
                 raise
     return False
 

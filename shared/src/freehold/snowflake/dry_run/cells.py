@@ -9,6 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
+import orjson
+
 from freehold.base.identifiers import qualified, qualified_as_needed, quote, unquote
 from freehold.snowflake.dry_run.changes import Changes, ObjectName, class_of
 from freehold.snowflake.model.observation import Row, parse_argument_types
@@ -32,6 +34,7 @@ _QUOTED = r'(?:"[^"]*"?)+'
 _PART = rf"(?:{_QUOTED}|[\w$-]+)"
 _NAME = re.compile(rf"{_PART}(?:\.{_PART})*")
 _LIST_ITEM = re.compile(rf"""{_QUOTED}(?:\.{_PART})*|[^\s,=()\[\]{{}}'"]+(?:(?<=\.){_QUOTED})?""")
+_JSON_STRING = re.compile(r'"(?:[^"\\]|\\.?)*"?', re.DOTALL)
 _SQL_TEXT = re.compile(r"[\w)*]\s+[\w(*\"']")
 
 
@@ -81,7 +84,27 @@ def _rename_cell(changes: Changes, row: Row, column: str) -> object:
         is_about_type = object_type.rpartition(" ")[2].lower() in label or (object_type, label) == ("ROLE", "owner")
         if is_about_type and column not in ("property", "key"):
             value = _rename_unqualified(changes, forms, value)
-    return _NAME.sub(lambda found: _rename_dotted(changes, found[0]), value)
+    if _is_json(value):
+        return _JSON_STRING.sub(lambda found: _rename_in_json_string(changes, found[0]), value)
+    return _rename_qualified(changes, value)
+
+
+def _is_json(text: str) -> bool:
+    """Return True for a JSON object or array, whose double quotes enclose strings instead of identifiers."""
+    try:
+        return text.startswith(("{", "[")) and bool(orjson.loads(text))
+    except orjson.JSONDecodeError:
+        return False
+
+
+def _rename_in_json_string(changes: Changes, string: str) -> str:
+    old = orjson.loads(string)
+    new = _rename_qualified(changes, old)
+    return string if new == old else orjson.dumps(new).decode()
+
+
+def _rename_qualified(changes: Changes, text: str) -> str:
+    return _NAME.sub(lambda found: _rename_dotted(changes, found[0]), text)
 
 
 def _unquoted(text: str) -> str:

@@ -183,6 +183,12 @@ class FinalState:
         return not self.resource.deleting and any(each.namespace == self.resource.namespace for each in unapplied)
 
     @property
+    def waits_for_children(self) -> bool:
+        """True if a deletion waits for the resources inside its object. It sends no query until they are gone."""
+        ready = ready_condition(self.resource)
+        return self.resource.deleting and ready is not None and "contains objects managed by" in ready.message
+
+    @property
     def has_contents(self) -> bool:
         """True if the object can contain others, or a resource may still use it."""
         return file_of(self.resource.key) in ("database", "schema", "policy", "tag")
@@ -231,10 +237,10 @@ def assert_final_state(env: ModelEnvironment, observer: Observer) -> None:
         )
     observer.access.check_stable_state(snapshot)
     claims = [ClaimSpec.model_validate(each.spec) for each in users.claims]
-    # If the response to a CREATE was lost, the attempt is the proof until a resource declares that name again.
-    blocked = (each for each in users.resources if not is_ready(each))
-    moved = {each.key for each in blocked if FinalState(env, observer, each).holds_other_name}
-    pending = [each for each in claims if each.in_flight and (each.released or holder_of(each) in moved)]
+    # If the response to a CREATE was lost, the attempt is the proof until a resource observes that name again.
+    blocked = (FinalState(env, observer, each) for each in users.resources if not is_ready(each))
+    waiting = {each.resource.key for each in blocked if each.holds_other_name or each.waits_for_children}
+    pending = [each for each in claims if each.in_flight and (each.released or holder_of(each) in waiting)]
     owned = {each.identity.identity.parts for each in claims if each.ownership or each in pending}
     ours = observer.data.namespaces.keys() - observer.data.displaced
     unclaimed = [each for each in snapshot.objects.values() if each in ours and each.parts not in owned]

@@ -23,7 +23,7 @@ from benchmarks.harness import results
 from benchmarks.harness.usage import ProcessUsage
 from benchmarks.observation import mib_per_10000_rows
 from freehold.snowflake.client.credentials import Password
-from freehold.snowflake.client.driver import STATEMENT_TIMEOUT
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, Connection
 from freehold.snowflake.client.session import Session
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.sql.query_tag import session_tag
@@ -53,7 +53,8 @@ async def _mib_per_connection(emulator: EmulatorProcess) -> float:
 
         async def open_one() -> None:
             async with semaphore:
-                session = await Session.open(settings, session_tag("bench"), STATEMENT_TIMEOUT)
+                connection = await Connection.open(settings, session_tag("bench"), STATEMENT_TIMEOUT)
+                session = await Session.set_up(connection, settings)
                 stack.push_async_callback(session.connection.close)
 
         async def mib_after_opening(count: int) -> float:

@@ -274,6 +274,19 @@ async def test_concurrent_tasks_log_in_once(
     assert len(emulator.journal.statements("SELECT 1$", outcome="ok")) == 20
 
 
+async def test_setup_of_a_session_does_not_delay_the_login_for_another_role(
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
+) -> None:
+    emulator.faults.add(Fault(match='^USE ROLE "PUBLIC"', action="hang"))
+    hanging = asyncio.create_task(snowflake.query(settings.with_role("PUBLIC"), keywords("SELECT 1"), TAG))
+    async with asyncio.timeout(20):
+        await asyncio.create_task(snowflake.query(settings, keywords("SELECT 2"), TAG))
+
+    assert count_logins(emulator) == 2
+    assert not hanging.done()
+    hanging.cancel()
+
+
 async def test_credential_change_closes_old_session(
     snowflake: SnowflakeClient,
     settings: ConnectionSettings,

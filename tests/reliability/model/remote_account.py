@@ -61,5 +61,6 @@ class RemoteAccount:
             credential=credential,
             ca_bundle=emulator.ca,
         )
-        connection: Connection = (await Session.open(settings, "model", _STATEMENT_TIMEOUT)).connection
+        connection = await Connection.open(settings, "model", _STATEMENT_TIMEOUT)
+        await Session.set_up(connection, settings)
         return connection

@@ -232,10 +232,10 @@ def test_plan_denies_the_second_of_two_resources_that_wait_for_one_grant() -> No
 
 
 def test_attempt_is_kept_while_the_deletion_of_its_schema_waits_for_a_table() -> None:
-    options = {"by_name": True, "webhook": False, "existing": None, "first": [], "planned": False}
+    options = {"by_name": True, "webhook": False, "existing": None, "planned": False}
     crashes = [("idle", 7, (-1, "crash after", "")), ("concurrent", 355, (-1, "crash after", ""))]
     steps = [
-        step("begin", topic="grants", deletion=("Delete", 15), **options, then=SETTLE),
+        step("begin", topic="grants", deletion=("Delete", 15), first=[], **options, then=SETTLE),
         step("rename_twice", file=29, first=crashes[0], revert=False, then=SETTLE),
         step("rename_resources", file=None, order="apply first", replaces=False, then=crashes[1]),
         step("remove_and_restore", file=29, first=("concurrent", 499, None), renamed=47, resource="b", then=SETTLE),

@@ -130,7 +130,7 @@ async def verify(snowflake: SnowflakeClient, logins: LoginResolver, config: Obje
     status: dict[str, Any] = {"account": {"key": info.key, "name": info.name}, "role": provider.spec.role or info.role}
     if isinstance(logins, ConnectionLogins):
         # Each login of a person may open a browser or ask for a second factor.
-        await snowflake.keep_session(settings)
+        await snowflake.keep_session(settings, with_role=True)
     if _is_overridden(resolver):
         message = f"is not verified yet; its account is {info.name}, and its own credentials were not tested"
         status["user"] = (provider.spec.user or "").upper()

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncGenerator, Callable, Collection, Hashable, Iterable, Iterator, Sequence
-from contextlib import aclosing, contextmanager, suppress
+from contextlib import ExitStack, aclosing, contextmanager, suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -22,7 +22,7 @@ from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
-from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, StatementResult
+from freehold.snowflake.client.driver import STATEMENT_TIMEOUT, Connection, StatementResult
 from freehold.snowflake.client.effects import Effect
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
@@ -569,12 +569,16 @@ class SnowflakeClient:
         async with self._pool.session(settings) as session:
             return replace(info, oauth_issuer=session.info.oauth_issuer)
 
-    async def keep_session(self, settings: ConnectionSettings) -> None:
+    async def keep_session(self, settings: ConnectionSettings, *, with_role: bool = False) -> None:
         """Use the session of `verify` also for the settings with its account key, which saves a login.
 
-        That session can download large results only from `settings.domains`.
+        With `with_role`, those settings also name its role. The session can download large results only from
+        `settings.domains`.
         """
-        self._pool.move(settings, replace(settings, account_key=await self.account_key(settings)))
+        async with self._pool.session(settings) as session:
+            info = session.info
+        role = info.role if with_role else settings.role
+        self._pool.move(settings, replace(settings, account_key=info.key, role=role))
 
     async def current_time(self, settings: ConnectionSettings, tag: QueryTag) -> datetime:
         """Return Snowflake's current time, truncated to milliseconds like created_on."""
@@ -588,22 +592,28 @@ class SnowflakeClient:
         return parse_session_info(await self._executor.read(settings, SESSION_INFO_QUERY, None))
 
     async def _open_session(self, settings: ConnectionSettings) -> Session:
-        tag = session_tag(self._installation, settings.query_tag)
         # Take the tokens before the login lock, so other logins of this user do not wait for our rate limit. Use the
         # highest priority, because any task may be waiting for this session.
         with context.use_priority(0):
             for _ in range(count_setup_statements(settings)):
                 await self._rate_limiter.take(settings)
-        async with self._login_guard.attempt(settings):
-            with metrics.track_login():
-                timeout = self._effective_timeout(settings, self._statement_timeout)
-                is_first = settings.provider not in self._storage_hosts
-                settings = replace(settings, storage_hosts=self._storage_hosts.setdefault(settings.provider, set()))
-                session = await Session.open(settings, tag, timeout, self._fence)
-                if self._finds_storage and is_first and await session.connection.find_storage():
-                    await session.connection.close()
-                    return await Session.open(settings, tag, timeout, self._fence)
-                return session
+        with ExitStack() as stack:
+            async with self._login_guard.attempt(settings):
+                stack.enter_context(metrics.track_login())
+                connection = await self._log_in(settings)
+            # The setup cannot lock the user, so the sessions of many roles are set up at the same time.
+            return await Session.set_up(connection, settings, self._fence)
+
+    async def _log_in(self, settings: ConnectionSettings) -> Connection:
+        tag = session_tag(self._installation, settings.query_tag)
+        timeout = self._effective_timeout(settings, self._statement_timeout)
+        is_first = settings.provider not in self._storage_hosts
+        settings = replace(settings, storage_hosts=self._storage_hosts.setdefault(settings.provider, set()))
+        connection = await Connection.open(settings, tag, timeout)
+        if self._finds_storage and is_first and await connection.find_storage():
+            await connection.close()
+            return await Connection.open(settings, tag, timeout)
+        return connection
 
     def _effective_timeout(self, settings: ConnectionSettings, timeout: timedelta) -> timedelta:
         # A replica that takes over from a failed process waits only as long as that process's statements may run.

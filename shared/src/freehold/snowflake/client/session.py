@@ -8,7 +8,6 @@ from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from typing import Self
 
 from freehold.base import sql
@@ -73,22 +72,17 @@ class Session:
     info: SessionInfo
 
     @classmethod
-    async def open(
-        cls,
-        settings: ConnectionSettings,
-        query_tag: str,
-        statement_timeout: timedelta,
-        fence: Callable[[], None] = lambda: None,
+    async def set_up(
+        cls, connection: Connection, settings: ConnectionSettings, fence: Callable[[], None] = lambda: None
     ) -> Self:
-        """Log in, activate only the requested role, and verify the account.
+        """Activate only the requested role in a new connection, and verify the account.
 
         Secondary roles are on by default and would let the session drop objects that its role does not own. `fence` is
         called immediately before each statement and raises to prevent sending it.
 
         Raises:
-            LoginFailed: The login or setup failed. No statement was sent for a resource.
+            LoginFailed: The setup failed, and the connection is closed. No statement was sent for a resource.
         """
-        connection = await Connection.open(settings, query_tag, statement_timeout)
         try:
             info = await _set_up_session(connection, settings, fence)
             return cls(connection, replace(info, oauth_issuer=connection.oauth_issuer))

@@ -11,7 +11,7 @@ import pytest
 
 from freehold.base.sql import Sql, keywords
 from freehold.snowflake.client.client import SnowflakeClient
-from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.driver import Connection, StatementResult
 from freehold.snowflake.client.session import Session
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.sql.query_tag import QueryTag
@@ -64,11 +64,11 @@ async def test_session_uses_shortest_configured_timeout(
 ) -> None:
     opened: list[timedelta] = []
 
-    async def record(_settings: ConnectionSettings, _tag: str, timeout: timedelta, _fence: object) -> Session:
+    async def record(_settings: ConnectionSettings, _tag: str, timeout: timedelta) -> Connection:
         opened.append(timeout)
         raise LeaseLost
 
-    monkeypatch.setattr(Session, "open", record)
+    monkeypatch.setattr(Connection, "open", record)
     async with SnowflakeClient("test", statement_timeout=timedelta(seconds=60)) as snowflake:
         with pytest.raises(LeaseLost):
             await snowflake.execute(replace(SETTINGS, statement_timeout=configured), keywords("SHOW DATABASES"), TAG)

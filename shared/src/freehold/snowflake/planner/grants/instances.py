@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import NamedTuple
+from weakref import WeakKeyDictionary
 
 from freehold.base.identity import Binding, Name, parse_binding
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
@@ -170,7 +171,21 @@ class Trace:
 
 
 def trace_rule(rule: GrantRule, objects: Objects) -> Trace:
-    """Look for the recorded objects of a rule in the listings. A rule that is revoked has no names of its own left."""
+    """Look for the recorded objects of a rule in the listings. A rule that is revoked has no names of its own left.
+
+    The result is shared between calls, and must not be changed.
+    """
+    traces = _TRACES.setdefault(objects, {})
+    if rule not in traces:
+        traces[rule] = _trace(rule, objects)
+    return traces[rule]
+
+
+_TRACES = WeakKeyDictionary[Objects, dict[GrantRule, Trace]]()
+"""Each step of a plan needs the traces, and a pattern can have thousands of matches."""
+
+
+def _trace(rule: GrantRule, objects: Objects) -> Trace:
     trace = Trace([rule.grantee], [] if rule.record.revoked else list(rule.selectors))
     items = parse_record(rule.record.created_on)
     for item in (each for each in items if is_exact(rule, each)):

@@ -63,7 +63,7 @@ class Listing:
         return {names[0]: time for time, names in self.by_time.items() if len(names) == 1}
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Objects:
     """The listings of objects that have been read."""
 

@@ -105,16 +105,16 @@ async def open_login(
         if provider is None:
             # Each login of a person may open a browser or ask for a second factor.
             await client.keep_session(settings)
-        limiter.set_limits(session.key, rate_limits([provider] if provider else []))
+        limiter.set_limits(session.key, rate_limits([provider] if provider else [], RATE_LIMIT))
         reader = AccountReader(client, replace(settings, account_key=session.key), session)
         # Without a namespace in providerRef, the manifests are in that of the ProviderConfig.
         shared_with = resource_namespace if own_namespace else None
         yield _with_provider_details(Login(reader, provider, cluster), config, options, shared_with)
 
 
-def rate_limits(providers: Iterable[Provider]) -> RateLimits:
-    """Return the limits of a command in one account: its own, or lower ones that its ProviderConfigs set."""
-    configured = [*(each.spec.rate_limit for each in providers), RateLimitSettings(per_account=RATE_LIMIT)]
+def rate_limits(providers: Iterable[Provider], own: RateLimit) -> RateLimits:
+    """Return the limits of a command in one account: its `own`, or lower ones that its ProviderConfigs set."""
+    configured = [*(each.spec.rate_limit for each in providers), RateLimitSettings(per_account=own)]
     return RateLimits(per_account=strictest_limits(configured).per_account)
 
 

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from freehold.admission.result import Cause, Finding, Severity
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
+from freehold.base.concurrency import run_concurrently
 from freehold.claims.model import CLAIM, Holder
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import Key, Object
@@ -103,7 +105,8 @@ class SnowflakePlan:
         """
         for key in (*manifests, *removed):
             self._stored[key] = await self._api.find(key)
-        await self._read_all_ahead([key for key, each in self._stored.items() if each])
+        unchanged = {key: each for key, each in self._stored.items() if each and self._is_unchanged(each, manifests)}
+        await self._read_all_ahead(key for key, each in self._stored.items() if each and key not in unchanged)
         roles = {role for key in self._stored for role in self._find_revoking_roles(key)}
         self._held = {key: self._deps.claim_index.held_by(_holder(each)) for key, each in self._stored.items() if each}
         await self._apply(manifests, denied)
@@ -111,11 +114,11 @@ class SnowflakePlan:
             self._api.request_deletion(each)
         # The controllers go on with the stored version of a denied manifest.
         admitted = [key for key, each in self._stored.items() if each or key not in self._denied]
-        await self._read_all_ahead(admitted)
-        self._progress.add(_PLANNING, len(admitted))
-        # A spec that has the new name of another object is only valid once that is renamed.
-        await self._scheduler.start([key for key in admitted if _is_renamed(self._stored[key], manifests.get(key))])
-        await self._scheduler.run(key for key in admitted if key not in self._scheduler.outcomes)
+        await self._read_all_ahead(key for key in admitted if key not in unchanged)
+        # The logins and queries of most resources wait while the grants of others use the CPU.
+        await run_concurrently(
+            [partial(self._prefetch, unchanged.values()), partial(self._run_all, admitted, manifests)]
+        )
         await self._scheduler.run(self._find_referring(removed))
         await self._skip_hidden()
         # A role finds its undeclared grants only when all rules and objects are as they will stay.
@@ -178,6 +181,26 @@ class SnowflakePlan:
 
     # --- Reconcile ---
 
+    def _is_unchanged(self, stored: Object, manifests: Manifests) -> bool:
+        """Return True for a resource of the cluster whose manifest has the same spec."""
+        manifest = manifests.get(stored.key)
+        if manifest is None or stored.key in self._base:
+            return False
+        return not changed_fields(stored, Object(dict(manifest)))
+
+    async def _run_all(self, keys: Sequence[Key], manifests: Manifests) -> None:
+        self._progress.add(_PLANNING, len(keys))
+        # A spec that has the new name of another object is only valid once that is renamed.
+        await self._scheduler.start([key for key in keys if _is_renamed(self._stored[key], manifests.get(key))])
+        await self._scheduler.run(key for key in keys if key not in self._scheduler.outcomes)
+
+    async def _prefetch(self, resources: Collection[Object]) -> None:
+        """Send the queries that the reconciles of some resources will need. The client keeps the results."""
+        read = partial(assumed.read_ahead, self._run, assumed=False)
+        # A user has one login at a time, so the roles that most resources wait for go first.
+        uses = Counter(each.spec.get("useRole") for each in resources)
+        await self._progress.map(_READING, read, sorted(resources, key=lambda each: -uses[each.spec.get("useRole")]))
+
     async def _read_all_ahead(self, keys: Iterable[Key]) -> None:
         await self._progress.map(_READING, self._read_ahead, [each for each in keys if each not in self._is_visible])
 
@@ -185,7 +208,7 @@ class SnowflakePlan:
         """Observe the objects of a resource once. For a base manifest, this completes its claims and its status."""
         if key in self._is_visible or (resource := await self._api.find(key)) is None:
             return
-        self._is_visible[key] = await assumed.read_ahead(self._run, resource, "deep", assumed=key in self._base)
+        self._is_visible[key] = await assumed.read_ahead(self._run, resource, assumed=key in self._base)
         if key in self._base and self._deps.claim_index.held_by(_holder(resource)):
             tracked = await self._base_secrets.hash_fields(self._deps, self._base[key], self._get_base)
             resource = self._api.store(resource, status={**resource.status, "trackedParameters": tracked})

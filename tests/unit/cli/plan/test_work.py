@@ -13,6 +13,7 @@ from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.kube.objects import Key
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT
 from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES
 from freehold_cli.plan.output import PlanAction
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
@@ -93,6 +94,33 @@ async def test_work_is_linear_in_the_number_of_creations_and_drops() -> None:
     assert max(ratios) < 4.4, ratios
 
 
+async def test_parameters_are_read_only_for_a_resource_that_manages_one() -> None:
+    estate, sent = new_estate(), list[str]()
+    specs: Specs = {
+        Key("Database", "n", "d"): {"name": "D"},
+        Key("Schema", "n", "plain"): {"name": "PLAIN", "databaseName": "D", "comment": "ours"},
+        Key("Schema", "n", "tuned"): {"name": "TUNED", "databaseName": "D", "maxDataExtensionTimeInDays": 3},
+    }
+    await apply(estate, specs)
+    estate.sql("ALTER SCHEMA D.PLAIN SET COMMENT = 'theirs'", "R")
+    estate.sql("ALTER SCHEMA D.TUNED SET MAX_DATA_EXTENSION_TIME_IN_DAYS = 1", "R")
+
+    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
+        sent.append(statement.text)
+        return await connection.execute(statement, tag)
+
+    def new_client(_installation: str, **options: Any) -> InterceptedClient:
+        return InterceptedClient(estate, execute, monotonic, **options)
+
+    entries = (await estate.whole_plan(specs, new_client)).entries
+    assert {each.resource.name for each in entries if each.statements} == {"plain", "tuned"}
+    assert 'SHOW PARAMETERS IN SCHEMA "D"."TUNED"' in sent
+    estate.sql("ALTER SCHEMA D.PLAIN SET COMMENT = 'ours'", "R")
+    sent.clear()
+    await estate.whole_plan(specs, new_client)
+    assert 'SHOW PARAMETERS IN SCHEMA "D"."PLAIN"' not in sent
+
+
 def tables_with_foreign_keys() -> Specs:
     """Return 160 resources: a database, 3 schemas, and tables of which each references the one before it."""
     specs: Specs = {Key("Database", "n", "d"): {"name": "D"}}
@@ -145,8 +173,12 @@ async def test_reads_do_not_wait_for_the_order_of_foreign_keys(action: PlanActio
 
 
 async def test_plan_uses_the_rate_limit_and_stays_within_it() -> None:
-    specs = {Key("Database", "n", f"d{each}"): {"name": f"D{each}"} for each in range(100)}
+    specs = {
+        Key("Database", "n", f"d{each}"): {"name": f"D{each}", "maxDataExtensionTimeInDays": 3} for each in range(200)
+    }
     await apply(estate := new_estate(), specs)
-    times = await send_times(estate, specs, PlanAction.NONE, 0.35)
+    times = await send_times(estate, specs, PlanAction.NONE, 0.1)
     per_second = max(bisect_left(times, each + 1) - index for index, each in enumerate(times))
-    assert 45 <= per_second <= 50
+    assert per_second >= 45
+    limit = DEFAULT_ACCOUNT_RATE_LIMIT
+    assert len(times) <= limit.burst + limit.rate * (times[-1] - times[0])

@@ -10,8 +10,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
+from functools import partial
 
 from freehold.base import sql
+from freehold.base.concurrency import run_concurrently
 from freehold.base.sql import Sql
 from freehold.snowflake.access.graph import (
     AccessGraph,
@@ -57,13 +59,7 @@ class AccessReader:
             return
         await self._read_affected()
         candidates = await self._read_candidates()
-        objects = {target for each in candidates for target in _targets(each.grant) if _can_list(target)}
-        limit = len(grants.affected) + (_MAX_OBJECTS_WITH_SYSADMIN if _SYSADMIN in grants.affected else 0)
-        if len(objects) <= limit and not any(each.grant.is_inherited for each in candidates):
-            await self._read_by_object(objects, candidates)
-        else:
-            await self._read_by_grantee(grants.affected, candidates)
-        await self._read_flags(candidates)
+        await run_concurrently([partial(self._read_other_paths, candidates), partial(self._read_flags, candidates)])
         if self._listings.problems:
             grants.assume_revoked_existed()
 
@@ -92,6 +88,15 @@ class AccessReader:
         candidates.update(Privilege(each.grant, grant_option=True) for each in between_roles)
         databases = (each.parts[:1] for each in moved if each.type == "DATABASE ROLE" and not is_provided_role(each))
         return candidates | {Privilege(Grant("USAGE", "DATABASE", each)) for each in databases}
+
+    async def _read_other_paths(self, candidates: Collection[Privilege]) -> None:
+        grants = self._grants
+        objects = {target for each in candidates for target in _targets(each.grant) if _can_list(target)}
+        limit = len(grants.affected) + (_MAX_OBJECTS_WITH_SYSADMIN if _SYSADMIN in grants.affected else 0)
+        if len(objects) <= limit and not any(each.grant.is_inherited for each in candidates):
+            await self._read_by_object(objects, candidates)
+        else:
+            await self._read_by_grantee(grants.affected, candidates)
 
     async def _read_by_object(self, objects: Iterable[Grant], candidates: Collection[Privilege]) -> None:
         await self._read_objects(objects)

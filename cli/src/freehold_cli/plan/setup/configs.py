@@ -18,7 +18,7 @@ from freehold.snowflake.client.effects import Dropped
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.rate_limiter import RateLimiter
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec
+from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVIDER_CONFIG, ProviderConfigSpec
 from freehold.snowflake.provider.login_policy import account_name
 from freehold.snowflake.registry.declaration import account_key
 from freehold_cli.login.provider import LoginResolver
@@ -84,7 +84,7 @@ class PlanConfigs:
         for account in {account_key(each) for each in self.stored.values()} - {""}:
             configs = (self.stored.get((each.namespace, each.name)) for each in used)
             providers = [Provider.from_object(each) for each in configs if each and account_key(each) == account]
-            limiter.set_limits(account, rate_limits(providers))
+            limiter.set_limits(account, rate_limits(providers, DEFAULT_ACCOUNT_RATE_LIMIT))
         return logins
 
     def _build_logins(self) -> LoginResolver:

@@ -19,8 +19,10 @@ from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.setup.logins import PlanConnector
 from freehold_cli.plan.setup.secrets import PlanSecrets
 from freehold_cli.standalone import Caches, standalone_dependencies
+from freehold_controllers.snowflake.dry_run.assumed import needed_depth
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun, DryRunGuard, Events
 from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
 from freehold_controllers.snowflake.registry.guard import RegistryOptions, RegistryRefused
 
 
@@ -43,7 +45,7 @@ async def start_dry_run(
     )
     guard = deps.registry.copy_as(_PlanGuard, api)
     guard.logins = logins
-    run = DryRun(deps, api, guard)
+    run = _PlanRun(deps, api, guard)
     connector.changes, connector.assumed_roles = run.snowflake.changes, run.snowflake.assumed_roles
     accounts, warnings = {account_key(each) for each in configs.values()}, []
     for each in (each for each in registries if each.account in accounts):
@@ -51,6 +53,14 @@ async def start_dry_run(
             message = f"the registry is not checked for other installations: {problem}"
             warnings.append(message)
     return run, warnings
+
+
+class _PlanRun(DryRun):
+    """Omits the details of an object that could only change its status."""
+
+    async def reconcile_steps(self, ctx: ReconcileContext) -> None:
+        ctx.depth = needed_depth(ctx.writer.resource)
+        await super().reconcile_steps(ctx)
 
 
 class _NothingInFlight(InFlightStatements):

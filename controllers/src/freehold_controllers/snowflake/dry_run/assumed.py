@@ -31,7 +31,7 @@ from freehold.snowflake.planner.diff import required_detail_queries
 from freehold.snowflake.planner.state import Absence
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.common.status import READY, SYNCED
+from freehold_controllers.common.status import READY, SYNCED, is_healthy
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
 from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
@@ -111,7 +111,22 @@ async def keep_token(deps: Dependencies, resource: Object) -> bool:
     return bool(ended)
 
 
-async def read_ahead(run: DryRun, resource: Object, depth: Depth, *, assumed: bool) -> bool:
+def needed_depth(resource: Object) -> Depth:
+    """Return "shallow" for a resource in sync whose SHOW row has all that it manages. A difference is read deeply."""
+    kind, tracked = KINDS[resource.kind], resource.status.get("trackedParameters") or ()
+    if not is_healthy(resource):
+        return "deep"
+    with suppress(ValueError):
+        spec = resource.parsed(kind.spec)
+        in_use = {hashes.top_level_name(each) for each in (*hashes.field_hashes(kind, spec), *tracked)}
+        properties = (each.property for each in kind.fields if each.name in in_use)
+        is_in_row = all(each.source.startswith("show.") for each in properties)
+        if is_in_row and not required_detail_queries(kind, spec, tracked):
+            return "shallow"
+    return "deep"
+
+
+async def read_ahead(run: DryRun, resource: Object, *, assumed: bool) -> bool:
     """Observe the objects of a resource, so that its reconcile waits for no query. The client must reuse its reads.
 
     With `assumed`, each claim gets the proof for the object that has its name, or is deleted if there is none.
@@ -119,7 +134,7 @@ async def read_ahead(run: DryRun, resource: Object, depth: Depth, *, assumed: bo
     Returns:
         False if the resource owns an object that is hidden, because the login has another role than the resource.
     """
-    deps, kind, is_visible = run.deps, KINDS[resource.kind], True
+    deps, kind, depth, is_visible = run.deps, KINDS[resource.kind], needed_depth(resource), True
     if kind.is_grant_rule or (not assumed and (kind.transfer or resource.spec.get("paused"))):
         return is_visible
     with suppress(*_LEFT_TO_RECONCILE):

@@ -241,3 +241,22 @@ def test_attempt_is_kept_while_the_deletion_of_its_schema_waits_for_a_table() ->
         step("remove_and_restore", file=29, first=("concurrent", 499, None), renamed=47, resource="b", then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_plan_waits_until_a_deleted_resource_no_longer_reserves_a_released_claim() -> None:
+    play(
+        parse(
+            "begin(topic='users', deletion=(None, 0), by_name=True, webhook=True, existing=None, first=[],"
+            " then=('settle', 0, None), planned=True);"
+            "rename(files=[12], steps=2, complete=True, then=('changed', 695, None));"
+            "rename(files=[22], steps=1, complete=True,"
+            " then=('concurrent', 77, (-2, 'crash, late delivery', 'grants the role')));"
+            "rename(files=[13], steps=2, complete=True,"
+            " then=('idle', 593, (25, 'timeout before', 'replaces its table')));"
+            "rename(files=[8, 5], steps=2, complete=False, then=('settle', 161, None));"
+            "rename_resources(file=None, order='delete and reconcile first', replaces=True,"
+            " then=('concurrent', 18, (-2, 'rejected', 'replaces its table and copies grants')));"
+            "remove_and_restore(file=None, first=('concurrent', 200, None), renamed=9, resource='a',"
+            " then=('idle', 490, (16, 'login failure', 'grants on future tables')))"
+        )
+    )

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Protocol
 
 from freehold.admission.owners import declared_access
@@ -207,18 +208,20 @@ def _blocked_by_holder(
     claim = failure.claim
     deps.tracker.track(managed.key, claim.spec.holder.resource_key)
     message = conflicts.describe(failure, managed.holder, deps.conflict_detail)
+    # During the grace period the claim is valid even without its holder. No event marks the end, so retry.
+    remaining = claim.held_since + GRACE_PERIOD - deps.now if claim.held_since else timedelta(0)
+    in_grace_period = remaining > timedelta(0)
     if isinstance(failure, TransferPending):
         if failure.after is Succession.DELETION:
-            # No event marks the end of a reservation of a Released claim.
-            return Blocked(Reason.TRANSFER_PENDING, message, retryable=claim.spec.released is not None)
+            is_reserved = claim.spec.released is not None
+            retry_after = remaining if is_reserved and in_grace_period else None
+            return Blocked(Reason.TRANSFER_PENDING, message, retryable=is_reserved, retry_after=retry_after)
         # Not Stalled, because the other resource may be next in the same apply.
         return Blocked(Reason.CONFLICT_DETECTED, message, retryable=True)
     if claim.spec.holder.namespace != managed.holder.namespace:
         for each in (claim.spec.holder, managed.holder):
             deps.tracker.track(managed.key, Key(NAMESPACES.kind, "", each.namespace))
-    # During the grace period the claim is valid even without its holder. No event marks the end, so retry.
-    since = claim.held_since
-    return Blocked(Reason.CONFLICT_DETECTED, message, retryable=since is not None and deps.now - since < GRACE_PERIOD)
+    return Blocked(Reason.CONFLICT_DETECTED, message, retryable=in_grace_period)
 
 
 async def release_claims(deps: Dependencies, managed: ManagedResource) -> bool:

@@ -16,7 +16,7 @@ from freehold.kube.objects import NAMESPACES, Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.decide_deletion import grace_period
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_controllers.runtime.worker import RetryableError, RetryAfter
+from freehold_controllers.runtime.worker import RetryAfter
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.claim_records import record_of
 from tests.harness.fakes.estate import Estate
@@ -364,8 +364,9 @@ async def test_wait_for_an_unused_reservation_of_a_released_claim_is_retried(rig
     rig.claims[0].raw["spec"]["holder"].update(reserved)
     new = rig.apply("Table", "new", TABLE, annotations={REPLACES_ANNOTATION: "*"})
     async with rig.client() as client:
-        with pytest.raises(RetryableError, match="will be transferred"):
-            await ManagedReconciler(build_dependencies(rig.kube, client, lambda: 0.0, rig.events))(new)
+        result = await ManagedReconciler(build_dependencies(rig.kube, client, lambda: 0.0, rig.events))(new)
+    assert result == RetryAfter(GRACE_PERIOD)
+    assert "will be transferred" in rig.sync_error(new)
     rig.kube.advance(GRACE_PERIOD)
     assert (await rig.reconcile(new), rig.holders) == ([], [("new", "Bound")])
 

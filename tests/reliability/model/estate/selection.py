@@ -78,7 +78,10 @@ class Selections:
         for each in resources:
             named = links(self._users, each).items()
             self._names[target_of(each.key)].update((file, parts) for file, parts in named if parts)
+        # A new rule takes over a renamed role from the rule that it replaces, which may have named another object.
+        roles = {each for named in self._named.values() for each in named if each.type == "role" and each in displaced}
         for target, names in self._names.items():
+            self._named[target].update(roles)
             followed = [snapshot.current(each) for each in self._named[target] if each not in displaced]
             names.update((each.type, each.parts) for each in followed)
             self._named[target].update(snapshot.objects[each] for each in names if each in snapshot.objects)

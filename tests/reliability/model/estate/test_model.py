@@ -260,3 +260,13 @@ def test_plan_waits_until_a_deleted_resource_no_longer_reserves_a_released_claim
             " then=('idle', 490, (16, 'login failure', 'grants on future tables')))"
         )
     )
+
+
+def test_grant_of_a_renamed_role_is_revoked_by_the_rule_that_has_replaced_its_pattern() -> None:
+    options = {"by_name": True, "webhook": True, "existing": None, "first": [("all and future", ("SELECT",))]}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("others", changes=[("user", "renames and creates another")], then=SETTLE),
+        step("move_privilege", files=["grant3", "grant1", "grant2"], then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -141,6 +141,7 @@ def page(resource: Resource, sample: str | None) -> str:
             *table(_SNOWFLAKE_HEADINGS, (row for row in applied if any(row[1:]))),
         ]
         lines += _cost_lines(kind)
+        lines += _health_lines(kind)
         lines += _output_lines(kind)
         lines += [
             "## Privileges",
@@ -170,6 +171,13 @@ def _cost_lines(kind: Kind) -> Iterator[str]:
         link = "[dependents](../../guides/confirming-changes.md#dependents)"
         yield from (f"These changes harm its {link}, and need a confirmation if it has any:", "")
         yield from table(("Change", "Effect"), map(_harm_row, kind.harms))
+
+
+def _health_lines(kind: Kind) -> list[str]:
+    preface = (
+        "The resource is not Ready in these cases:" if kind.health.is_checked else "This kind has no health check."
+    )
+    return ["## Health", "", f"{preface} {kind.health.description}", ""]
 
 
 def _harm_row(harm: Harm) -> tuple[str, str]:

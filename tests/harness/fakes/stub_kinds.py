@@ -19,7 +19,7 @@ from freehold.base.identifiers import InvalidName, split
 from freehold.base.identity import Binding
 from freehold.snowflake.kinds.grants.grant_ownership import GRANT_OWNERSHIP
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.capabilities import ObjectType, Transfer
+from freehold.snowflake.model.capabilities import Health, ObjectType, Transfer
 from freehold.snowflake.model.fields import checked, prop, ref
 from freehold.snowflake.model.kind import BindingKind, GrantKind, Kind, ObjectKind
 from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_reference
@@ -145,7 +145,14 @@ def _single_binding(binding: Callable[[Any], Binding]) -> Callable[[Any, str, Ma
 
 def _schema_kind(spec: type[SnowflakeSpec], keyword: str, namespace: str = "", **attributes: Any) -> Kind:
     object_type = ObjectType(keyword, Scope.SCHEMA, namespace=namespace)
-    return ObjectKind(spec=spec, domain=Domain.SCHEMA, type=object_type, holds_data=True, **attributes)
+    return ObjectKind(
+        spec=spec,
+        health=Health.unchecked("It does not run."),
+        domain=Domain.SCHEMA,
+        type=object_type,
+        holds_data=True,
+        **attributes,
+    )
 
 
 def _binding_kind(
@@ -153,6 +160,7 @@ def _binding_kind(
 ) -> Kind:
     return BindingKind(
         spec=spec,
+        health=Health.unchecked("It does not run."),
         domain=Domain.ACCOUNT,
         namespace=namespace_class,
         bindings=compute,

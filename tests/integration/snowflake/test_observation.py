@@ -114,7 +114,6 @@ async def test_view_broken_by_table_change_is_observed_and_reported(
     assert observation is not None
     assert (observation.row["is_secure"], observation.details) == ("false", {})
     assert observation.broken.startswith("Snowflake error 002057")
-    assert view.health is not None
     assert view.health.check(observation) == Broken(observation.broken, repaired_by="statement")
 
 

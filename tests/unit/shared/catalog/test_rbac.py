@@ -15,7 +15,7 @@ from freehold.catalog.rbac import render_permissions
 from freehold.catalog.registry import DeclaredKind
 from freehold.custom_kind import CustomKind
 from freehold.postgres.api.common import POSTGRES_GROUP
-from freehold.snowflake.model.capabilities import ObjectType
+from freehold.snowflake.model.capabilities import Health, ObjectType
 from freehold.snowflake.model.fields import object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
@@ -35,8 +35,20 @@ class BetaSpec(InSchemaSpec):
     alpha_ref: Reference | None = ref("Alpha", resolves_to="alpha_name", parent=True)
 
 
-ALPHA = ObjectKind(spec=AlphaSpec, domain=Domain.ACCOUNT, type=ObjectType("ALPHA", Scope.ACCOUNT), holds_data=True)
-BETA = ObjectKind(spec=BetaSpec, domain=Domain.SCHEMA, type=ObjectType("BETA", Scope.SCHEMA), holds_data=True)
+ALPHA = ObjectKind(
+    spec=AlphaSpec,
+    health=Health.unchecked("It does not run."),
+    domain=Domain.ACCOUNT,
+    type=ObjectType("ALPHA", Scope.ACCOUNT),
+    holds_data=True,
+)
+BETA = ObjectKind(
+    spec=BetaSpec,
+    health=Health.unchecked("It does not run."),
+    domain=Domain.SCHEMA,
+    type=ObjectType("BETA", Scope.SCHEMA),
+    holds_data=True,
+)
 PROVIDER_CONFIG = Resource(ResourceType(SNOWFLAKE_GROUP, VERSION, "providerconfigs", "ProviderConfig"), AlphaSpec, None)
 
 Rules = Sequence[Mapping[str, Sequence[str]]]

@@ -38,7 +38,7 @@ class Details:
             try:
                 details[query.name] = await self._read(query, target, observation.row)
             except SnowflakeError as error:
-                if kind.health and error.number in kind.health.error_codes:
+                if error.number in kind.health.error_codes:
                     broken = f"Snowflake error {error}"
                 else:
                     errors.append(_rejection(error))
@@ -56,9 +56,7 @@ class Details:
         names = {name for each in fields for name in each.property.details}
         for_import = (*kind.imports.queries, *kind.imports.related(observation.row))
         queries = (*(each for each in kind.queries if each.name in names), *for_import)
-        return await self.add(
-            kind, target, observation, (*queries, *(kind.health.queries if kind.health else ())), errors
-        )
+        return await self.add(kind, target, observation, (*queries, *kind.health.queries), errors)
 
     async def owner(self, kind: Kind, target: Target, row: Row) -> str | None:
         """Return the account role that owns an object, or None. Without an owner column, its grants are read."""

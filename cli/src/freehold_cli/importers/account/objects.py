@@ -162,7 +162,7 @@ class ObjectImporter:
     ) -> ImportResult:
         source, target = describe(kind.object_type, name), kind.target_for(name)
         not_visible = tuple(f"details of {source}: {each}" for each in errors[:1])
-        if kind.health and isinstance(kind.health.check(observation), Broken | Unmanageable):
+        if isinstance(kind.health.check(observation), Broken | Unmanageable):
             return ImportResult(skipped=(Skipped(source, "not usable, so it cannot be adopted unchanged"),))
         identity = {**dict(zip(_IDENTITY_FIELDS, name.parts[:-1], strict=False)), "name": name.parts[-1]}
         try:

@@ -448,7 +448,7 @@ class SnowflakeClient:
             try:
                 results[name] = await self._read_detail(settings, kind, target, name, tag)
             except SnowflakeError as error:
-                if not kind.health or error.number not in kind.health.error_codes:
+                if error.number not in kind.health.error_codes:
                     raise
                 broken = f"Snowflake error {error}"
         return replace(

@@ -9,7 +9,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Generator, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field
 from datetime import datetime, timedelta
 from operator import itemgetter
 from typing import Any, Generic, TypeVar
@@ -706,11 +706,16 @@ class Pending:
     reason: Reason = Reason.DEPENDENCY_NOT_READY
 
 
-@dataclass(frozen=True, kw_only=True)
+def _always_healthy(_observation: Observation) -> None:
+    return None
+
+
+@dataclass(frozen=True)
 class Health(Part):
-    """A health check for an object that we own.
+    """The health check for an object that we own. Every kind declares one, or a reason with `unchecked`.
 
     Attributes:
+        description: The states in which the resource is not Ready, as sentences for the kind's reference page.
         check: Returns the problem, or None if the object is healthy. It also receives shallow observations.
         queries: The queries that `check` reads. If there are any, every update is preceded by a deep observation.
         error_codes: Snowflake errors of detail queries which mean that the object is broken. The message is then stored
@@ -720,13 +725,26 @@ class Health(Part):
         probe: The query that fails with one of `error_codes` if the object is broken.
     """
 
+    description: str
+    _: KW_ONLY
     check: Callable[[Observation], Unmanageable | Broken | Pending | None]
     queries: tuple[Query, ...] = ()
     error_codes: AbstractSet[int] = frozenset()
     sources: Callable[[Target, Any], Collection[tuple[str, ...]]] = lambda _target, _spec: ()
     probe: Query | None = None
 
+    @classmethod
+    def unchecked(cls, reason: str) -> Health:
+        """Declare why the object cannot stop by itself, or why Snowflake does not show that it has."""
+        return cls(reason, check=_always_healthy)
+
+    @property
+    def is_checked(self) -> bool:
+        return self.check is not _always_healthy
+
     def errors(self, declared: Declared) -> Iterator[str]:
+        if not self.description.endswith("."):
+            yield "description: the reference page shows it. Write a complete sentence"
         yield from declared.check_queries("probe", filter(None, [self.probe]))
         yield from declared.check_queries("queries", self.queries)
         if self.error_codes and not declared.queries:

@@ -112,6 +112,7 @@ class Kind(ABC):
     Attributes:
         spec: The spec model. It is named `<Kind>Spec`, and its docstring describes the kind.
         domain: The controller that reconciles the kind.
+        health: Detects an object that has stopped working, or gives the reason that there is no check.
         short_names: Short names for kubectl.
         columns: Printer columns that replace those with the object's name.
         rules: CEL rules that involve several fields.
@@ -140,6 +141,7 @@ class Kind(ABC):
 
     spec: type[SnowflakeSpec]
     domain: Domain
+    health: Health
     short_names: tuple[str, ...] = ()
     columns: tuple[PrinterColumn, ...] = ()
     rules: tuple[Rule, ...] = ()
@@ -174,7 +176,6 @@ class Kind(ABC):
     alter: AlterOptions[Any] = field(default_factory=AlterOptions, init=False)
     drop: DropOptions = field(default_factory=DropOptions, init=False)
     adoption: Adoption = field(default_factory=Adoption, init=False)
-    health: Health | None = field(default=None, init=False)
     suspension: Suspension | None = field(default=None, init=False)
     failover: Failover | None = field(default=None, init=False)
     transfer: Transfer[Any] | None = field(default=None, init=False)
@@ -389,7 +390,7 @@ class Kind(ABC):
     @cached_property
     def update_queries(self) -> frozenset[str]:
         """Names of the queries that the health check and the suspension read to plan an update."""
-        queries = self.health.queries if self.health else ()
+        queries = self.health.queries
         if (suspension := self.suspension) and suspension.needed_for:
             queries += (suspension.graph.query,) if suspension.graph else suspension.queries
         return query_names(queries)
@@ -549,7 +550,7 @@ class ObjectKind(_TypedKind[S]):
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
-        show, status, create, alter, drop, adoption, health, suspension, failover: See their classes.
+        show, status, create, alter, drop, adoption, suspension, failover: See their classes.
     """
 
     type: ObjectType
@@ -564,7 +565,6 @@ class ObjectKind(_TypedKind[S]):
     alter: AlterOptions[S] = field(default_factory=AlterOptions)
     drop: DropOptions = field(default_factory=DropOptions)
     adoption: Adoption = field(default_factory=Adoption)
-    health: Health | None = None
     suspension: Suspension | None = None
     failover: Failover | None = None
 
@@ -734,6 +734,9 @@ class GrantKind(_KindWithBindings[S]):
 
     is_grant_rule: ClassVar[bool] = True
 
+    health: Health = field(
+        default=Health.unchecked("A grant stays in effect until a statement revokes it, which is drift."), init=False
+    )
     grant_hint: Callable[[Binding], str] = lambda _binding: ""
 
     def permission_hint(self, target: Target, role: str, message: str) -> str:  # noqa: ARG002

@@ -154,7 +154,7 @@ def _decide_observe_only(subject: ReconcileInput, observed: ObservedState) -> In
 
 
 def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Recreate | ReportDrift | InSync | Blocked:
-    health = subject.kind.health.check(observed) if subject.kind.health else None
+    health = subject.kind.health.check(observed)
     if isinstance(health, Unmanageable):
         return Blocked(Reason.UNUSABLE, f"{subject} {health.message}")
     diffs = _compute_diffs(subject, observed)
@@ -301,7 +301,7 @@ def _pending_hashes(subject: ReconcileInput, observed: Observation, diffs: tuple
     pending = set(_change_hashes(subject, sent))
     if unsafe := _unsafe(diffs):
         pending |= _recreation_hashes(subject, unsafe)
-    if subject.kind.health and isinstance(subject.kind.health.check(observed), Broken):
+    if isinstance(subject.kind.health.check(observed), Broken):
         pending |= _recreation_hashes(subject, ())
     return pending
 
@@ -334,7 +334,7 @@ def _may_alter(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True unless the state of the object or its claim forbids every update."""
     if subject.claim is None or subject.claim.lifecycle.intent or not _is_ours(subject, observed):
         return False
-    if subject.kind.health and isinstance(subject.kind.health.check(observed), Unmanageable):
+    if isinstance(subject.kind.health.check(observed), Unmanageable):
         return False
     return subject.update_attempts < MAX_UPDATE_ATTEMPTS and not subject.kind.role_conflict(subject.spec, observed)
 
@@ -354,7 +354,7 @@ def find_harms(subject: ReconcileInput, observed: Observation) -> list[Harm]:
     if not _is_ours(subject, observed):
         return []
     diffs = _compute_diffs(subject, observed)
-    is_broken = kind.health is not None and isinstance(kind.health.check(observed), Broken)
+    is_broken = isinstance(kind.health.check(observed), Broken)
     may_recreate = is_broken or bool(_unsafe(diffs))
     if subject.spec.management_policies.drift_policy == "detect-only":
         changes = (each for each in diffs if is_spec_change(subject, each))
@@ -380,7 +380,7 @@ def _with_cost_remedy(subject: ReconcileInput, difference: FieldDiff) -> FieldDi
 def is_applied_but_unhealthy(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if a deep observation shows that our object matches the spec, but is pending or broken."""
     health = subject.kind.health
-    if health is None or observed.details is None or observed.unreadable or observed.broken:
+    if observed.details is None or observed.unreadable or observed.broken:
         return False
     ours = observed.has_created_on and matches_ownership(subject.ownership, subject.kind, observed)
     return ours and isinstance(health.check(observed), Pending | Broken) and not _compute_diffs(subject, observed)
@@ -449,7 +449,7 @@ def _block_unobservable_changes(subject: ReconcileInput, observed: Observation) 
 
 def _reapply_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Iterator[FieldDiff]:
     """Yield a diff for each field that is not in `diffs`, if its digest has changed or it repairs a broken object."""
-    health = subject.kind.health.check(observed) if subject.kind.health else None
+    health = subject.kind.health.check(observed)
     for field in subject.kind.fields:
         known, current = subject.digests.get(field.name), observed.row.get(field.property.digest)
         if known and current and known != current:

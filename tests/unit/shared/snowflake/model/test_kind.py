@@ -70,6 +70,7 @@ class FeedSpec(InSchemaSpec):
 
 FEED = ObjectKind(
     spec=FeedSpec,
+    health=Health.unchecked("It does not run."),
     domain=Domain.SCHEMA,
     type=ObjectType("FEED", Scope.SCHEMA),
     holds_data=False,
@@ -110,7 +111,7 @@ MISTAKES: list[tuple[Kind, dict[str, Any], str]] = [
     (FEED, {"suspension": replace(PAUSING, needed_for=AnyChangeExcept("nope"))}, f"suspension.needed_for: {NO_FIELD}"),
     (FEED, {"drop": DropOptions(detach=DETACH)}, f"drop.detach.query: {NO_QUERY}"),
     (FEED, {"adoption": Adoption(check=str, queries=(DESCRIBE,))}, f"adoption.queries: {NO_QUERY}"),
-    (FEED, {"health": Health(check=lambda _: None, queries=(DESCRIBE,))}, f"health.queries: {NO_QUERY}"),
+    (FEED, {"health": Health("It fails.", check=lambda _: None, queries=(DESCRIBE,))}, f"health.queries: {NO_QUERY}"),
     (FEED, {"suspension": replace(PAUSING, queries=(DESCRIBE,))}, f"suspension.queries: {NO_QUERY}"),
     (FEED, {"suspension": replace(PAUSING, graph=GRAPH)}, f"suspension.graph.query: {NO_QUERY}"),
     (DATABASE, {"queries": (), "adoption": Adoption()}, "queries: field replication needs the query 'replication'"),
@@ -118,7 +119,11 @@ MISTAKES: list[tuple[Kind, dict[str, Any], str]] = [
     (FEED, {"spec": SnowflakeSpec}, "spec: scope SCHEMA requires the field schemaName. Add"),
     (FEED, {"show": ShowOptions(history=True, like=False)}, "show.history: dropped objects are looked up with LIKE"),
     (FEED, {"queries": (DESCRIBE,), "adoption": Adoption(queries=(DESCRIBE,))}, "adoption.queries: no check reads"),
-    (FEED, {"health": Health(check=lambda _: None, error_codes={1})}, "health.error_codes: the kind has no query"),
+    (
+        FEED,
+        {"health": Health("It fails.", check=lambda _: None, error_codes={1})},
+        "health.error_codes: the kind has no query",
+    ),
     (FEED, {"prerequisite": replace(PREREQUISITE, rejected_flags={})}, "prerequisite.rejected_flags: it is empty"),
     (FEED, {"suspension": Suspension(is_running=bool)}, "suspension.needed_for: the object would never be suspended"),
     (
@@ -196,7 +201,9 @@ def decide_owned(kind: Kind, **fields: object) -> object:
 
 
 def test_pending_object_is_retried_with_its_own_reason() -> None:
-    decision = decide_owned(replace(FEED, health=Health(check=lambda _: Pending("is starting", Reason.UNUSABLE))))
+    decision = decide_owned(
+        replace(FEED, health=Health("It fails.", check=lambda _: Pending("is starting", Reason.UNUSABLE)))
+    )
     assert decision == Blocked(Reason.UNUSABLE, f"{TARGET} is starting", retryable=True)
 
 
@@ -204,7 +211,9 @@ def test_pending_object_is_retried_with_its_own_reason() -> None:
     ("problem", "expected"), [(Unmanageable("x"), Blocked), (Broken("x"), Update), (Pending("x"), Update)]
 )
 def test_only_unmanageable_prevents_update(problem: Unmanageable | Broken | Pending, expected: type) -> None:
-    assert isinstance(decide_owned(replace(FEED, health=Health(check=lambda _: problem)), comment="new"), expected)
+    assert isinstance(
+        decide_owned(replace(FEED, health=Health("It fails.", check=lambda _: problem)), comment="new"), expected
+    )
 
 
 def test_review_alone_does_not_make_the_objects_users() -> None:
@@ -238,7 +247,7 @@ def test_update_is_planned_from_the_queries_that_parts_read() -> None:
     by_query = Suspension(is_running=bool, queries=(DESCRIBE,), needed_for=bool)
     for kind in (
         replace(FEED, queries=(DESCRIBE,), suspension=by_query),
-        replace(FEED, queries=(DESCRIBE,), health=Health(check=lambda _: None, queries=(DESCRIBE,))),
+        replace(FEED, queries=(DESCRIBE,), health=Health("It fails.", check=lambda _: None, queries=(DESCRIBE,))),
     ):
         assert kind.needs_deep_observation
         assert diff.required_detail_queries(kind, feed_spec(), ()) == {DESCRIBE.name}

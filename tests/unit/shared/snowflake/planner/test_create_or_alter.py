@@ -10,7 +10,7 @@ import pytest
 from freehold.api.common import Name
 from freehold.api.resource import Domain
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import clause, comment, object_name, parameter
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Parameter, column
@@ -143,6 +143,7 @@ class ThingSpec(SnowflakeSpec):
 
 THING = ObjectKind(
     spec=ThingSpec,
+    health=Health.unchecked("It does not run."),
     domain=Domain.SCHEMA,
     type=ObjectType("THING", Scope.ACCOUNT),
     holds_data=False,

@@ -342,7 +342,8 @@ def with_token(inputs: ReconcileInput, values: str | None) -> ReconcileInput:
 
 
 KIND_WITH_HEALTH_CHECK = replace(
-    WAREHOUSE, health=Health(check=lambda seen: Broken(str(seen.row["comment"])) if seen.row["comment"] else None)
+    WAREHOUSE,
+    health=Health("It fails.", check=lambda seen: Broken(str(seen.row["comment"])) if seen.row["comment"] else None),
 )
 
 HEALTH_CASES = [
@@ -377,7 +378,8 @@ def test_broken_object_is_recreated_only_with_a_token(
 @pytest.mark.parametrize("token", [None, "hash"])
 def test_unmanageable_object_is_neither_altered_nor_recreated(token: str | None) -> None:
     kind = replace(
-        WAREHOUSE, health=Health(check=lambda observation: Unmanageable(f"has comment {observation.row['comment']}"))
+        WAREHOUSE,
+        health=Health("It fails.", check=lambda observation: Unmanageable(f"has comment {observation.row['comment']}")),
     )
     inputs = with_token(reconcile_input("Warehouse", {"comment": "ours"}, CREATED), token)
     decision = decide(replace(inputs, kind=kind), COMMENTED)

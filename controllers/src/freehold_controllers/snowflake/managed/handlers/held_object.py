@@ -113,8 +113,7 @@ class HeldObject:
     async def read_inputs(self) -> tuple[ReconcileInput, Mapping[str, str] | None]:
         """Return the input of the first decision, and the tracked fields on which it is based."""
         ctx, deps, managed, claim = self.ctx, self.ctx.deps, self.managed, self.handle.spec
-        health = managed.kind.health
-        if health and (sources := list(health.sources(self.client.target, managed.spec))):
+        if sources := list(managed.kind.health.sources(self.client.target, managed.spec)):
             _watch_sources(ctx, claim.identity.identity, sources)
             # Only the probe shows whether the object is broken.
             self._row_shows_state = False
@@ -399,7 +398,7 @@ def _watch_sources(ctx: ReconcileContext, identity: Identity, sources: Iterable[
 async def _probe_fails(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput) -> bool:
     """Return True if the object is broken, which a shallow observation does not show."""
     health = client.kind.health
-    if not (health and health.probe and health.sources(client.target, inputs.spec)):
+    if not (health.probe and health.sources(client.target, inputs.spec)):
         return False
     # The other detail queries could resume a warehouse.
     probed = await replace(client, details=frozenset({health.probe.name})).observe("deep", ctx.not_before)
@@ -444,7 +443,7 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     """Make the first observation. A shared result can show that the object is in sync, but cannot justify a write."""
     # A shallow observation would hide a problem that only the health check's queries show.
     health = client.kind.health
-    unconfirmed = bool(health and health.queries) and not is_current(ctx.writer.resource, "Ready")
+    unconfirmed = bool(health.queries) and not is_current(ctx.writer.resource, "Ready")
     ctx.observed_deep = (bool(inputs.changed) and not is_row_edit(inputs)) or ctx.depth == "deep" or unconfirmed
     if await without_blocking(partial(outstanding_token, inputs), inputs.spec):
         # Only a live, deep observation shows whether the confirmed change is needed or done.

@@ -185,7 +185,7 @@ COMPUTE_POOL = ObjectKind(
         ),
         veto=_jobs_veto,
     ),
-    health=Health(check=_check_health, queries=(DESCRIBE,)),
+    health=Health("The pool is starting or reports an error.", check=_check_health, queries=(DESCRIBE,)),
     suspension=Suspension(
         is_running=lambda observation: observation.row.get("state") not in ("STOPPING", "SUSPENDED"),
         needed_for=lambda diffs: any(each.name in _NEED_SUSPENSION for each in diffs),

@@ -14,6 +14,7 @@ from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.model.capabilities import (
     DropBlocker,
     DropOptions,
+    Health,
     ObjectType,
     ShowOptions,
     StatusOptions,
@@ -53,6 +54,7 @@ IMAGE_REPOSITORY = ObjectKind(
     spec=ImageRepositorySpec,
     domain=Domain.SCHEMA,
     type=ObjectType("IMAGE REPOSITORY", Scope.SCHEMA),
+    health=Health.unchecked("It only stores images, and does not run or expire."),
     holds_data=True,
     recreation_cost="its images are deleted, and services that use them cannot restart",
     show=ShowOptions(paginated=False),

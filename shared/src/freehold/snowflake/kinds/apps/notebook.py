@@ -23,6 +23,7 @@ from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
     AlterOptions,
+    Health,
     ObjectType,
     StatusOptions,
 )
@@ -146,6 +147,7 @@ NOTEBOOK = ObjectKind(
     operation=Operation.RUN_SQL,
     domain=Domain.SCHEMA,
     type=ObjectType("NOTEBOOK", Scope.SCHEMA),
+    health=Health.unchecked("It runs only while a user or a task executes it."),
     holds_data=True,
     recreation_cost="the edits made in Snowsight are lost, and its URL changes",
     write_only={"from": (lambda spec: _location(spec.from_), None)},

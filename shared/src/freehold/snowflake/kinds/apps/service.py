@@ -302,7 +302,11 @@ SERVICE = ObjectKind(
     alter=AlterOptions(separator=" ", discriminator="minInstances"),
     drop=DropOptions(force_clause="FORCE"),
     adoption=Adoption(check=_check_adoption),
-    health=Health(check=_check_health, queries=(_ENDPOINTS,)),
+    health=Health(
+        "The service is starting, is being upgraded, has failed or has ended.",
+        check=_check_health,
+        queries=(_ENDPOINTS,),
+    ),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("computePoolName", "computePoolRef"),

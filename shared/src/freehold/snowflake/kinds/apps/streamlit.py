@@ -17,7 +17,7 @@ from freehold.base.identifiers import InvalidName, qualified_as_needed, split, s
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.common import handlers
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, ObjectType, Query, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, Health, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -205,6 +205,7 @@ STREAMLIT = ObjectKind(
     operation=Operation.RUN_SQL,
     domain=Domain.SCHEMA,
     type=ObjectType("STREAMLIT", Scope.SCHEMA),
+    health=Health.unchecked("It runs only while a user has it open."),
     # Edits made in Snowsight are stored only in the app.
     holds_data=True,
     recreation_cost="the edits made in Snowsight are lost, and its URL changes",

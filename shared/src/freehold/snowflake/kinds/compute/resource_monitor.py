@@ -19,6 +19,7 @@ from freehold.base.text import pluralize
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    Health,
     ImportOptions,
     ObjectType,
     ShowOptions,
@@ -228,6 +229,7 @@ RESOURCE_MONITOR = ObjectKind(
     spec=ResourceMonitorSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("RESOURCE MONITOR", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),
+    health=Health.unchecked("A monitor that has reached its quota works as declared."),
     holds_data=False,
     show=ShowOptions(paginated=False),
     status=StatusOptions(volatile={"used_credits", "remaining_credits"}),

@@ -22,6 +22,7 @@ from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    Health,
     ImportOptions,
     ObjectType,
     ShowOptions,
@@ -369,6 +370,7 @@ WAREHOUSE = ObjectKind(
     spec=WarehouseSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("WAREHOUSE", Scope.ACCOUNT),
+    health=Health.unchecked("A suspended warehouse can be resumed."),
     holds_data=False,
     short_names=("wh",),
     show=ShowOptions(paginated=False, parameters=True),

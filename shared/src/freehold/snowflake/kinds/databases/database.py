@@ -33,6 +33,7 @@ from freehold.snowflake.model.capabilities import (
     CreateOptions,
     DropBlocker,
     DropOptions,
+    Health,
     ObjectType,
     ShowOptions,
 )
@@ -174,6 +175,7 @@ DATABASE = ObjectKind(
     spec=DatabaseSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("DATABASE", Scope.ACCOUNT),
+    health=Health.unchecked("It is a container that neither runs nor expires."),
     holds_data=True,
     harms=harms.CONTAINER,
     short_names=("db",),

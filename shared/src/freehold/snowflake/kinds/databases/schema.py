@@ -19,7 +19,7 @@ from freehold.snowflake.kinds.common.inherited_parameters import (
     container_drop_blockers,
     telemetry_warnings,
 )
-from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import Adoption, AlterOptions, DropOptions, Health, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.fields import (
     comment,
@@ -72,6 +72,7 @@ SCHEMA = ObjectKind(
     spec=SchemaSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("SCHEMA", Scope.DATABASE),
+    health=Health.unchecked("It is a container that neither runs nor expires."),
     holds_data=True,
     harms=harms.CONTAINER,
     privileges=CONTAINER_PRIVILEGES,

@@ -136,7 +136,7 @@ SECONDARY_DATABASE = ObjectKind(
     create=CreateOptions(or_replace=False),
     drop=DropOptions(blockers=database.DATABASE.drop.blockers, veto=_drop_veto),
     adoption=Adoption(check=_adoption_blocker, queries=REPLICATION_QUERIES),
-    health=Health(check=_check_health, queries=REPLICATION_QUERIES),
+    health=Health("The database is no longer a replica.", check=_check_health, queries=REPLICATION_QUERIES),
     rules=(*CONTAINER_RULES, TRANSIENT_RETENTION),
     warnings=_warnings,
 )

@@ -13,7 +13,14 @@ from freehold.api.resource import Domain, only_when
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.snowflake.kinds.replication.names import AccountIdentifier
-from freehold.snowflake.model.capabilities import AlterOptions, DropBlocker, DropOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    DropBlocker,
+    DropOptions,
+    Health,
+    ObjectType,
+    ShowOptions,
+)
 from freehold.snowflake.model.codecs import Boolean, Codec
 from freehold.snowflake.model.fields import comment, items, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
@@ -136,6 +143,7 @@ SHARE = ObjectKind(
     spec=ShareSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("SHARE", Scope.ACCOUNT),
+    health=Health.unchecked("It only holds grants, and does not run or expire."),
     holds_data=False,
     orphan_by_default=True,
     privileges={"MANAGE SHARE TARGET": "accounts", "OVERRIDE SHARE RESTRICTIONS": "shareRestrictions"},

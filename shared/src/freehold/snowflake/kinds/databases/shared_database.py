@@ -156,7 +156,7 @@ SHARED_DATABASE = ObjectKind(
     create=CreateOptions(or_replace=False),
     alter=AlterOptions(only={"comment"}),
     adoption=Adoption(check=_adoption_blocker),
-    health=Health(check=_check_health),
+    health=Health("The provider account has revoked the share.", check=_check_health),
     write_only={"fromListing": (lambda spec: spec.from_listing, None)},
     rules=(*CONTAINER_RULES, exactly_one("fromShare", "fromListing")),
     validate=_validate,

@@ -13,7 +13,7 @@ from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.common.policy_references import ATTACHMENT_BLOCKER
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, ImportOptions, ObjectType
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, Health, ImportOptions, ObjectType
 from freehold.snowflake.model.fields import clause, comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -78,6 +78,7 @@ MASKING_POLICY = ObjectKind(
     spec=MaskingPolicySpec,
     domain=Domain.SCHEMA,
     type=ObjectType("MASKING POLICY", Scope.SCHEMA),
+    health=Health.unchecked("It does not expire, and runs only as a part of the queries that it protects."),
     holds_data=False,
     short_names=("mp",),
     queries=(DESCRIBE,),

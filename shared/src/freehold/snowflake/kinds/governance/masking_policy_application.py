@@ -15,7 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AttachedPolicy
 from freehold.snowflake.kinds.governance import _applications
-from freehold.snowflake.model.capabilities import BindingStatements, ImportOptions, ListQuery, Query
+from freehold.snowflake.model.capabilities import BindingStatements, Health, ImportOptions, ListQuery, Query
 from freehold.snowflake.model.fields import identifying, prop, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, UnrecognizedRow, column
@@ -125,6 +125,7 @@ MASKING_POLICY_APPLICATION = BindingKind(
     spec=MaskingPolicyApplicationSpec,
     domain=Domain.SCHEMA,
     namespace=column_policies.MASKING_RESERVATION.namespace,
+    health=Health.unchecked("It stays in effect until a statement removes it, which is drift."),
     short_names=("mpa",),
     orphan_by_default=True,
     bindings=_bindings,

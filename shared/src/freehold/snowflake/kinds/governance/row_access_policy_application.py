@@ -15,7 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import ROW_ACCESS, AttachedPolicy
 from freehold.snowflake.kinds.governance import _applications
-from freehold.snowflake.model.capabilities import BindingStatements, ImportOptions, ListQuery
+from freehold.snowflake.model.capabilities import BindingStatements, Health, ImportOptions, ListQuery
 from freehold.snowflake.model.fields import prop, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import UNKNOWN, Row
@@ -89,6 +89,7 @@ ROW_ACCESS_POLICY_APPLICATION = BindingKind(
     spec=RowAccessPolicyApplicationSpec,
     domain=Domain.SCHEMA,
     namespace=column_policies.ROW_ACCESS_RESERVATION.namespace,
+    health=Health.unchecked("It stays in effect until a statement removes it, which is drift."),
     short_names=("rapa",),
     orphan_by_default=True,
     bindings=_bindings,

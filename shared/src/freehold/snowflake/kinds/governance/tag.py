@@ -21,6 +21,7 @@ from freehold.snowflake.model.capabilities import (
     CreateOptions,
     Detach,
     DropOptions,
+    Health,
     ObjectType,
     ShowOptions,
 )
@@ -327,6 +328,7 @@ TAG = ObjectKind(
     spec=TagSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("TAG", Scope.SCHEMA),
+    health=Health.unchecked("It is a definition that neither runs nor expires."),
     # Dropping a tag also removes its values from all objects.
     holds_data=True,
     privileges={"APPLY TAG": "propagate", "APPLY MASKING POLICY": "maskingPolicies"},

@@ -26,6 +26,7 @@ from freehold.snowflake.model.capabilities import (
     BindingSearch,
     BindingStatements,
     FoundBinding,
+    Health,
     ImportOptions,
     ListQuery,
 )
@@ -261,6 +262,7 @@ TAG_ASSOCIATION = BindingKind(
     spec=TagAssociationSpec,
     domain=Domain.SCHEMA,
     namespace="TAG ASSOCIATION",
+    health=Health.unchecked("It stays in effect until a statement removes it, which is drift."),
     short_names=("ta",),
     orphan_by_default=True,
     bindings=_bindings,

@@ -26,6 +26,7 @@ from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects
 from freehold.snowflake.model.capabilities import (
     BindingStatements,
     GrantImport,
+    Health,
     ImportOptions,
     ListQuery,
     Transfer,
@@ -301,6 +302,7 @@ GRANT_OWNERSHIP = BindingKind(
     operation=Operation.TRANSFER_OWNERSHIP,
     domain=Domain.ACCOUNT,
     namespace="GRANT",
+    health=Health.unchecked("An object keeps its owner until a statement changes it."),
     short_names=("gown",),
     bindings=_bindings,
     statements=BindingStatements(

@@ -26,7 +26,7 @@ from freehold.snowflake.kinds.common.integrations import (
     integration_type,
     parse_map,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, Health, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString, StringSet
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import Options, comment, described, diffed, prop
@@ -225,6 +225,7 @@ CATALOG_INTEGRATION = IntegrationKind(
     spec=CatalogIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("CATALOG"),
+    health=Health.unchecked("Snowflake keeps no state for it. Each IcebergTable reports its own failed refresh."),
     orphan_by_default=True,
     recreation_cost="its grants are lost, and Snowflake generates a new external ID, which a trust policy must name",
     status=StatusOptions(

@@ -22,6 +22,7 @@ from freehold.snowflake.model.capabilities import (
     DESCRIBE,
     AlterOptions,
     CreationTime,
+    Health,
     ObjectType,
     Query,
     ShowOptions,
@@ -83,6 +84,9 @@ EXTERNAL_VOLUME = ObjectKind(
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     domain=Domain.ACCOUNT,
     type=ObjectType("EXTERNAL VOLUME", Scope.ACCOUNT),
+    health=Health.unchecked(
+        "Snowflake keeps no state for it. A failure of the cloud storage shows only in the statement that uses it."
+    ),
     holds_data=False,
     orphan_by_default=True,
     recreation_cost="Snowflake generates new external IDs, which the trust policies must name",

@@ -434,7 +434,7 @@ ICEBERG_TABLE = ObjectKind(
     alter=replace(TABLE.alter, separator=" "),
     drop=TABLE.drop,
     adoption=Adoption(check=_adoption_blocker, queries=(TABLE_ROW,)),
-    health=Health(check=_check_health),
+    health=Health("The automatic refresh is stalled or stopped.", check=_check_health),
     write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,
     validate=_validate,

@@ -17,7 +17,7 @@ from freehold.snowflake.kinds.common.integrations import (
     adopts_only,
     integration_type,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, Health, StatusOptions
 from freehold.snowflake.model.codecs import Boolean, StringSet
 from freehold.snowflake.model.fields import described
 from freehold.snowflake.model.kind import ObjectKind
@@ -80,6 +80,9 @@ def storage_integration(
         spec=spec,
         operation=Operation.MANAGE_EXTERNAL_ACCESS,
         type=integration_type("STORAGE"),
+        health=Health.unchecked(
+            "Snowflake keeps no state for it. A failure of the cloud storage shows only in the statement that uses it."
+        ),
         orphan_by_default=True,
         harms=harms.STORAGE_INTEGRATION,
         recreation_cost="its grants are lost, and the cloud provider may have to trust it again",

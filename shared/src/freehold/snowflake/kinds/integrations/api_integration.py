@@ -35,7 +35,7 @@ from freehold.snowflake.kinds.common.integrations import (
 )
 from freehold.snowflake.kinds.common.references import SecretReference
 from freehold.snowflake.kinds.integrations import _azure
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, Health, StatusOptions
 from freehold.snowflake.model.codecs import Choice, QualifiedNameSet, StringSet
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, described, prop, ref
@@ -222,6 +222,9 @@ API_INTEGRATION = IntegrationKind(
     spec=APIIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("API"),
+    health=Health.unchecked(
+        "Snowflake keeps no state for it. A failure of the remote service shows only in the statement that uses it."
+    ),
     orphan_by_default=True,
     harms=harms.API_INTEGRATION,
     recreation_cost="its external functions stop working, and it gets a new AWS external ID",

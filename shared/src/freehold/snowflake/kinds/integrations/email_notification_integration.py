@@ -20,7 +20,7 @@ from freehold.snowflake.kinds.common.integrations import (
     adopts_only,
     integration_type,
 )
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, unset_first
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, Health, unset_first
 from freehold.snowflake.model.codecs import OptionalString, StringSet
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.observation import column
@@ -56,6 +56,7 @@ EMAIL_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=EmailNotificationIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
+    health=Health.unchecked("Snowflake keeps no state for it. NOTIFICATION_HISTORY lists the failed deliveries."),
     short_names=("eni",),
     create=CreateOptions(after_name="TYPE = EMAIL"),
     # UNSET goes first, so that a removed list of recipients does not conflict with the other list.

@@ -23,7 +23,7 @@ from freehold.snowflake.kinds.common.integrations import (
     required_text,
 )
 from freehold.snowflake.kinds.integrations import _azure
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, Health, StatusOptions
 from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import clause, comment, described
 from freehold.snowflake.model.observation import UNKNOWN, Observation, column, describe_property
@@ -107,6 +107,7 @@ QUEUE_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=QueueNotificationIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
+    health=Health.unchecked("Snowflake keeps no state for it. NOTIFICATION_HISTORY lists the failed deliveries."),
     orphan_by_default=True,
     harms=harms.QUEUE_INTEGRATION,
     recreation_cost="the pipes, stages and tasks that use it no longer receive or send notifications",

@@ -29,7 +29,7 @@ from freehold.snowflake.kinds.common.integrations import (
     integration_type,
     parse_map,
 )
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions
+from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, Health
 from freehold.snowflake.model.codecs import Codec, OptionalString, QualifiedName
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.observation import UNKNOWN, column
@@ -114,6 +114,7 @@ WEBHOOK_NOTIFICATION_INTEGRATION = IntegrationKind(
     spec=WebhookNotificationIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("NOTIFICATION"),
+    health=Health.unchecked("Snowflake keeps no state for it. NOTIFICATION_HISTORY lists the failed deliveries."),
     short_names=("wni",),
     create=CreateOptions(after_name="TYPE = WEBHOOK"),
     alter=AlterOptions(separator=" "),

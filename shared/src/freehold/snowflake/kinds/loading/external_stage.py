@@ -29,7 +29,7 @@ from freehold.snowflake.kinds.loading._stages import (
     keep_directory,
     needs_directory_options,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, Adoption, AlterOptions, ShowOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, Adoption, AlterOptions, Health, ShowOptions
 from freehold.snowflake.model.codecs import Codec, Identifier, IntegrationLiteral
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, prop, ref
@@ -228,6 +228,9 @@ EXTERNAL_STAGE = ObjectKind(
     operation_if=lambda spec: not (spec.storage_integration or spec.storage_integration_ref),
     domain=Domain.SCHEMA,
     type=STAGE,
+    health=Health.unchecked(
+        "SHOW and DESCRIBE report neither expired credentials nor a failed refresh of its directory table."
+    ),
     # Dropping an external stage does not delete its files.
     holds_data=False,
     harms=harms.EXTERNAL_STAGE,

@@ -11,7 +11,7 @@ from freehold.snowflake.kinds.loading._format_options import (
     delimiter_errors,
     inapplicable_options,
 )
-from freehold.snowflake.model.capabilities import AlterOptions, ImportOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health, ImportOptions, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
@@ -40,6 +40,7 @@ FILE_FORMAT = ObjectKind(
     spec=FileFormatSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("FILE FORMAT", Scope.SCHEMA),
+    health=Health.unchecked("It is a definition that neither runs nor expires."),
     holds_data=False,
     harms=harms.FILE_FORMAT,
     short_names=("ff",),

@@ -30,6 +30,7 @@ from freehold.snowflake.model.capabilities import (
     AlterOptions,
     DropBlocker,
     DropOptions,
+    Health,
     ShowOptions,
 )
 from freehold.snowflake.model.composite_fields import PropertyGroup
@@ -100,6 +101,7 @@ INTERNAL_STAGE = ObjectKind(
     spec=InternalStageSpec,
     domain=Domain.SCHEMA,
     type=STAGE,
+    health=Health.unchecked("It only stores files, and does not run or expire."),
     holds_data=True,
     harms=harms.INTERNAL_STAGE,
     short_names=("istg",),

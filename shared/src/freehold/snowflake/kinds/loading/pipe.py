@@ -152,7 +152,7 @@ PIPE = ObjectKind(
     show=ShowOptions(paginated=False, parameters=True),
     status=StatusOptions(outputs={"notificationChannel": column("notification_channel")}),
     adoption=Adoption(check=_check_adoption),
-    health=Health(check=_check_health),
+    health=Health("The pipe is invalid.", check=_check_health),
     suspension=Suspension(
         is_running=_is_running,
         queries=(_STATUS,),

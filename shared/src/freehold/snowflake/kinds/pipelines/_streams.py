@@ -230,7 +230,7 @@ def stream_kind(
         # The time changes whenever the stream is consumed.
         status=StatusOptions(volatile={"stale_after"}),
         adoption=Adoption(check=check_adoption),
-        health=Health(check=_check_health),
+        health=Health("The stream is stale or invalid.", check=_check_health),
         rules=(
             *IN_SCHEMA_RULES,
             exactly_one(reference, name),

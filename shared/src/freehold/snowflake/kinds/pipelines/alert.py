@@ -11,7 +11,7 @@ from freehold.api.text import Names, SqlText, Text
 from freehold.base import schedules, sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model import composite_fields
-from freehold.snowflake.model.capabilities import CreateOptions, ObjectType, StatusOptions
+from freehold.snowflake.model.capabilities import CreateOptions, Health, ObjectType, StatusOptions
 from freehold.snowflake.model.codecs import Boolean, Identifier, ScheduleCodec
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -124,6 +124,7 @@ ALERT = ObjectKind(
     spec=AlertSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("ALERT", Scope.SCHEMA),
+    health=Health.unchecked("A suspension is drift."),
     holds_data=False,
     privileges={"EXECUTE ALERT": IF_STARTED, "EXECUTE MANAGED ALERT": IF_STARTED_SERVERLESS},
     status=StatusOptions(

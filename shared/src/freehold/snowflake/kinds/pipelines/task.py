@@ -30,6 +30,7 @@ from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    Health,
     ImportOptions,
     ObjectType,
     ShowOptions,
@@ -281,6 +282,7 @@ TASK = ObjectKind(
     spec=TaskSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("TASK", Scope.SCHEMA),
+    health=Health.unchecked("A suspension is drift."),
     holds_data=False,
     privileges={
         "EXECUTE TASK": IF_STARTED,

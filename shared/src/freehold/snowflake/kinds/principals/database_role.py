@@ -8,7 +8,14 @@ from freehold.api.common import Name, OwnName, Reference
 from freehold.api.resource import Domain, exactly_one
 from freehold.api.text import Names, Text
 from freehold.snowflake.kinds.principals._roles import ownership_drop_blockers
-from freehold.snowflake.model.capabilities import AlterOptions, DropOptions, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    DropOptions,
+    Health,
+    ObjectType,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.fields import comment, identifying, object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
@@ -34,6 +41,7 @@ DATABASE_ROLE = ObjectKind(
     spec=DatabaseRoleSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("DATABASE ROLE", Scope.DATABASE),
+    health=Health.unchecked("It only holds grants, and does not run or expire."),
     holds_data=False,
     short_names=("dbr",),
     show=ShowOptions(database_column=""),

@@ -9,7 +9,14 @@ from freehold.api.access import Operation
 from freehold.api.resource import Domain
 from freehold.api.text import Content, Text
 from freehold.snowflake.kinds.replication._linked import FAILOVER, is_local, observe_is_primary, promotion
-from freehold.snowflake.model.capabilities import Adoption, CreateOptions, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    Adoption,
+    CreateOptions,
+    Health,
+    ObjectType,
+    ShowOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.fields import comment, identifying
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column
@@ -49,6 +56,9 @@ def connection_kind(
         operation=Operation.MANAGE_REPLICATION,
         domain=Domain.ACCOUNT,
         type=ObjectType("CONNECTION", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),
+        health=Health.unchecked(
+            "It is a host name that neither runs nor expires. A failover that contradicts the spec is reported."
+        ),
         holds_data=False,
         # Clients log in through the URL of the connection.
         orphan_by_default=True,

@@ -37,6 +37,7 @@ from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
     CurrentLogin,
+    Health,
     ImportOptions,
     Lockout,
     LoginReview,
@@ -382,6 +383,7 @@ FAILOVER_GROUP = ObjectKind(
     operation=Operation.MANAGE_REPLICATION,
     domain=Domain.ACCOUNT,
     type=ObjectType("FAILOVER GROUP", Scope.ACCOUNT),
+    health=Health.unchecked("A suspension is drift."),
     # Without its secondary group, a replica becomes writable. A new group then overwrites these changes.
     holds_data=True,
     recreation_cost="the next refresh overwrites the replicated objects in this account",

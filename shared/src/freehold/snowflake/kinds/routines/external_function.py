@@ -22,7 +22,7 @@ from freehold.base.identifiers import repeated, split_exact, split_in_schema, un
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import with_exact_names
 from freehold.snowflake.kinds.routines import _common
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, ImportOptions, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health, ImportOptions, StatusOptions
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Identifier, Number, QualifiedName
 from freehold.snowflake.model.fields import custom, described, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -203,6 +203,9 @@ EXTERNAL_FUNCTION = ObjectKind(
     spec=ExternalFunctionSpec,
     domain=Domain.SCHEMA,
     type=_common.FUNCTION_TYPE,
+    health=Health.unchecked(
+        "Snowflake keeps no state for it. A failure of the remote service shows only in the statement that uses it."
+    ),
     holds_data=False,
     recreation_cost="its grants are lost",
     short_names=("fext",),

@@ -10,7 +10,7 @@ from freehold.api.common import Name
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.snowflake.kinds.common.integrations import adopts_only
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, Health, ObjectType, ShowOptions
 from freehold.snowflake.model.codecs import Identifier
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.kind import ObjectKind
@@ -57,6 +57,9 @@ def secret_kind(spec: type[S], subtype: str, *, rules: tuple[Rule, ...] = (), **
         spec=spec,
         domain=Domain.SCHEMA,
         type=ObjectType("SECRET", Scope.SCHEMA),
+        health=Health.unchecked(
+            "It only stores a value. Snowflake does not know whether the other service still accepts it."
+        ),
         holds_data=False,
         recreation_cost="the integrations, functions and repositories that use the secret must be updated",
         queries=(DESCRIBE,),

@@ -19,7 +19,7 @@ from freehold.snowflake.kinds.common.security_integrations import (
     irremovable,
     mandatory,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health
 from freehold.snowflake.model.codecs import Choice, Number
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.kind import ObjectKind
@@ -104,6 +104,10 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
         spec=spec,
         operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
         type=SECURITY_INTEGRATION,
+        health=Health.unchecked(
+            "Snowflake keeps no state for it. A failure of the authorization server shows only in the statement that "
+            "uses it."
+        ),
         create=CreateOptions(after_name=f"TYPE = {_TYPE} AUTH_TYPE = OAUTH2 OAUTH_GRANT = {grant}"),
         adoption=adopts_only(_type_and_grant, accepted.__contains__, expected, queries=(DESCRIBE,)),
     )

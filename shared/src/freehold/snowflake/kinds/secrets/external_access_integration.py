@@ -22,7 +22,7 @@ from freehold.snowflake.kinds.common.allowed_secrets import (
 from freehold.snowflake.kinds.common.handlers import IntegrationsCodec
 from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, integration_type
 from freehold.snowflake.kinds.common.references import APIAuthenticationReference, SecretReference
-from freehold.snowflake.model.capabilities import AlterOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health
 from freehold.snowflake.model.codecs import QualifiedNameSet
 from freehold.snowflake.model.fields import comment, described, ref
 from freehold.snowflake.model.property import KEEP
@@ -92,6 +92,7 @@ EXTERNAL_ACCESS_INTEGRATION = IntegrationKind(
     spec=ExternalAccessIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("EXTERNAL ACCESS"),
+    health=Health.unchecked("It is a definition that neither runs nor expires."),
     short_names=("eai",),
     alter=AlterOptions(separator=" "),
     rules=(

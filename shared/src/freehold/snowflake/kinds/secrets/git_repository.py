@@ -12,7 +12,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import split_in_schema
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Identifier, QualifiedName
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -83,6 +83,7 @@ GIT_REPOSITORY = ObjectKind(
     spec=GitRepositorySpec,
     domain=Domain.SCHEMA,
     type=ObjectType("GIT REPOSITORY", Scope.SCHEMA),
+    health=Health.unchecked("It fetches only on request, and a failure shows only in that statement."),
     holds_data=False,
     short_names=("sfgit",),
     # CREATE and FETCH transfer the repository.

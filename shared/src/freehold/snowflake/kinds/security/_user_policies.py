@@ -12,7 +12,7 @@ from freehold.base import sql
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.policy_references import ATTACHMENT_BLOCKER
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, Lockout, ObjectType
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, Health, Lockout, ObjectType
 from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import Options, described
 from freehold.snowflake.model.kind import ObjectKind
@@ -93,6 +93,7 @@ def policy_kind(
         spec=spec,
         domain=Domain.SCHEMA,
         type=ObjectType(policy_type, Scope.SCHEMA),
+        health=Health.unchecked("It is a definition that neither runs nor expires."),
         holds_data=False,
         queries=(DESCRIBE,),
         alter=alter,

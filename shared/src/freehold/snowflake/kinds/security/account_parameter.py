@@ -23,6 +23,7 @@ from freehold.snowflake.model.capabilities import (
     BindingStatements,
     CurrentLogin,
     FoundBinding,
+    Health,
     ImportOptions,
     ListQuery,
     Lockout,
@@ -302,6 +303,7 @@ ACCOUNT_PARAMETER = BindingKind(
     spec=AccountParameterSpec,
     domain=Domain.ACCOUNT,
     namespace="ACCOUNT PARAMETER",
+    health=Health.unchecked("It keeps its value until a statement changes it."),
     bindings=_bindings,
     statements=BindingStatements(
         list_query=lambda binding: ListQuery(_show(_key(binding)), "key", (_key(binding),)),

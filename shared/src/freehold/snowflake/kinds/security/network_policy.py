@@ -17,7 +17,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, split, split_exact, split_in_schema, split_name_list
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import AlterOptions, ImportOptions, ObjectType, Query, ShowOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health, ImportOptions, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.codecs import Codec, StringSet
 from freehold.snowflake.model.fields import comment, object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -173,6 +173,7 @@ NETWORK_POLICY = ObjectKind(
     operation=Operation.MANAGE_SECURITY_POLICIES,
     domain=Domain.ACCOUNT,
     type=ObjectType("NETWORK POLICY", Scope.ACCOUNT),
+    health=Health.unchecked("It is a definition that neither runs nor expires."),
     holds_data=False,
     short_names=("np",),
     queries=(Query(_DETAIL, Target.describe),),

@@ -14,7 +14,7 @@ from pydantic import StringConstraints
 
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import Names, Text
-from freehold.snowflake.model.capabilities import AlterOptions, ObjectType, Query, StatusOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, StringSet
 from freehold.snowflake.model.fields import comment, prop
 from freehold.snowflake.model.kind import ObjectKind
@@ -176,6 +176,7 @@ NETWORK_RULE = ObjectKind(
     spec=NetworkRuleSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("NETWORK RULE", Scope.SCHEMA),
+    health=Health.unchecked("It is a definition that neither runs nor expires."),
     holds_data=False,
     short_names=("nr",),
     queries=(Query("values", Target.describe),),

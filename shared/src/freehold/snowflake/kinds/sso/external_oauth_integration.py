@@ -30,6 +30,7 @@ from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
     CurrentLogin,
+    Health,
     Lockout,
     LoginReview,
     Unverifiable,
@@ -144,6 +145,7 @@ def _review(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], login: Curr
 EXTERNAL_OAUTH_INTEGRATION = IntegrationKind(
     spec=ExternalOAuthIntegrationSpec,
     type=SECURITY_INTEGRATION,
+    health=Health.unchecked("Snowflake keeps no state for it. A rejected token shows only in LOGIN_HISTORY."),
     operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     create=CreateOptions(after_name="TYPE = EXTERNAL_OAUTH", unique_fields=("issuer",)),
     alter=AlterOptions(discriminator="externalOAuthType"),

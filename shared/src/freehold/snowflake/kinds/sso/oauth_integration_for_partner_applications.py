@@ -16,7 +16,7 @@ from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEG
 from freehold.snowflake.kinds.sso import _fields, _snowflake_oauth
 from freehold.snowflake.kinds.sso._fields import NetworkPolicyName
 from freehold.snowflake.kinds.sso._snowflake_oauth import RedirectUri, SnowflakeOAuthSpec
-from freehold.snowflake.model.capabilities import CreateOptions
+from freehold.snowflake.model.capabilities import CreateOptions, Health
 from freehold.snowflake.model.codecs import IdentifierLiteral, OptionalString
 from freehold.snowflake.model.fields import described, ref
 from freehold.snowflake.model.observation import column
@@ -47,6 +47,7 @@ OAUTH_INTEGRATION_FOR_PARTNER_APPLICATIONS = IntegrationKind(
     spec=OAuthIntegrationForPartnerApplicationsSpec,
     operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     type=SECURITY_INTEGRATION,
+    health=Health.unchecked("It does not expire. The tokens that it issues do, and each client renews its own."),
     orphan_by_default=True,
     recreation_cost=_snowflake_oauth.RECREATION_COST,
     status=_snowflake_oauth.STATUS,

@@ -18,7 +18,7 @@ from freehold.snowflake.kinds.common.security_integrations import (
     mandatory,
 )
 from freehold.snowflake.kinds.sso._fields import OptionalPem, flag
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.observation import Observation, describe_property
@@ -101,6 +101,7 @@ def _warnings(spec: SAML2IntegrationSpec) -> Iterator[str]:
 SAML2_INTEGRATION = IntegrationKind(
     spec=SAML2IntegrationSpec,
     type=SECURITY_INTEGRATION,
+    health=Health.unchecked("Snowflake keeps no state for it. An expired certificate shows only in LOGIN_HISTORY."),
     # It also stays enabled, because a retained authentication policy may allow no other way to log in.
     orphan_by_default=True,
     recreation_cost="Snowflake generates a new certificate, which the identity provider must be given",

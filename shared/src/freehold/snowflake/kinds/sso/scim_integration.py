@@ -16,6 +16,7 @@ from freehold.snowflake.kinds.sso._fields import DISABLE_IF_KEPT, GrantedRole, N
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    Health,
     ImportOptions,
     SecretOutput,
     StatusOptions,
@@ -56,6 +57,9 @@ class SCIMIntegrationSpec(IntegrationSpec):
 SCIM_INTEGRATION = IntegrationKind(
     spec=SCIMIntegrationSpec,
     type=SECURITY_INTEGRATION,
+    health=Health.unchecked(
+        "Its access token expires after six months, which SHOW and DESCRIBE do not report. A FieldExport renews it."
+    ),
     orphan_by_default=True,
     recreation_cost="its access tokens become invalid, so the identity provider needs a new one",
     operation=Operation.MANAGE_SECURITY_INTEGRATIONS,

@@ -30,6 +30,7 @@ from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
+    Health,
     ImportOptions,
     ObjectType,
     Query,
@@ -312,6 +313,7 @@ DYNAMIC_TABLE = ObjectKind(
     spec=DynamicTableSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("DYNAMIC TABLE", Scope.SCHEMA, namespace="TABLE"),
+    health=Health.unchecked("A suspension is drift."),
     reservations=column_policies.RESERVATIONS,
     holds_data=True,
     harms=harms.DYNAMIC_TABLE,

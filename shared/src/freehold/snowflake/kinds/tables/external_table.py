@@ -439,7 +439,7 @@ EXTERNAL_TABLE = ObjectKind(
         volatile={"last_refreshed_on", "last_refresh_details"},
         outputs={"notificationChannel": column("notification_channel")},
     ),
-    health=Health(check=special_tables.check_invalid),
+    health=Health("Snowflake has marked the table as invalid.", check=special_tables.check_invalid),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("location", "stageName", "stageRef"),

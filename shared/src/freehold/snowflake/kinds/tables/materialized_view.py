@@ -134,7 +134,7 @@ MATERIALIZED_VIEW = ObjectKind(
     ),
     create=CreateOptions(initial_row={"invalid": "false"}),
     alter=AlterOptions(inapplicable=lambda spec: () if spec.cluster_by else ("automaticClustering",)),
-    health=Health(check=_check_health),
+    health=Health("Snowflake has marked the view as invalid.", check=_check_health),
     rules=(
         *IN_SCHEMA_RULES,
         only_when(("automaticClustering",), "has(self.clusterBy)", "automaticClustering requires clusterBy"),

@@ -9,7 +9,7 @@ from freehold.api.resource import Domain, Rule
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import Health, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import comment, custom, prop
 from freehold.snowflake.model.kind import ObjectKind
@@ -51,6 +51,9 @@ SEQUENCE = ObjectKind(
     spec=SequenceSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("SEQUENCE", Scope.SCHEMA),
+    health=Health.unchecked(
+        "It does not run or expire. A value out of range fails only the statement that requests it."
+    ),
     holds_data=True,
     recreation_cost="its numbers start again, and the column defaults that use it stop working",
     short_names=("seq",),

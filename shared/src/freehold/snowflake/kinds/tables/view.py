@@ -173,7 +173,13 @@ VIEW = ObjectKind(
     ),
     alter=AlterOptions(create_or_alter=True, before_create_or_alter=_view_columns.move_policies),
     adoption=Adoption(check=_adoption_blocker),
-    health=Health(check=_check_health, error_codes=_BROKEN_VIEW_ERRORS, sources=_star_sources, probe=_DESCRIBE),
+    health=Health(
+        "The query no longer compiles, or returns other columns.",
+        check=_check_health,
+        error_codes=_BROKEN_VIEW_ERRORS,
+        sources=_star_sources,
+        probe=_DESCRIBE,
+    ),
     rules=(
         *IN_SCHEMA_RULES,
         only_when(("recursive",), "has(self.columns)", "a recursive view requires columns"),

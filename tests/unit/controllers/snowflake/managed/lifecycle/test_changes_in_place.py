@@ -147,7 +147,6 @@ async def test_star_view_with_a_column_list_is_repaired_by_declaring_the_new_col
 def test_only_a_star_view_watches_its_sources(statement: str, sources: set[tuple[str, ...]]) -> None:
     kind = KINDS["View"]
     spec = kind.spec.model_validate({**X, "statement": statement})
-    assert kind.health
     assert kind.health.sources(kind.target(("D", "PUBLIC", "X")), spec) == sources
 
 

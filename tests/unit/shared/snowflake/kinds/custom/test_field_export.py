@@ -13,7 +13,7 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.custom import field_export
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.capabilities import ObjectType, StatusOptions
+from freehold.snowflake.model.capabilities import Health, ObjectType, StatusOptions
 from freehold.snowflake.model.fields import object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.references import Scope
@@ -32,6 +32,7 @@ class LoginSpec(SnowflakeSpec):
 
 LOGIN = ObjectKind(
     spec=LoginSpec,
+    health=Health.unchecked("It does not run."),
     domain=Domain.ACCOUNT,
     type=ObjectType("LOGIN", Scope.ACCOUNT),
     holds_data=False,

@@ -57,7 +57,6 @@ def test_own_row_is_unknown_without_detail_queries() -> None:
 def test_only_unpromoted_replica_is_adopted_or_dropped(
     rows: tuple[dict[str, Any], ...], unmanageable: bool, replica: bool
 ) -> None:
-    assert SECONDARY.health is not None
     assert SECONDARY.drop.veto is not None
     assert isinstance(SECONDARY.health.check(_observation(*rows)), Unmanageable) is unmanageable
     assert (SECONDARY.adoption.check(_observation(*rows)) is None) is replica

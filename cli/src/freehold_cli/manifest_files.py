@@ -11,18 +11,19 @@ from dataclasses import replace
 from functools import cache, partial
 from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from freehold.base.text import suggest
 from freehold.catalog.registry import RESOURCES
 from freehold.kube.objects import NAMESPACES
 from freehold_cli import console
+from freehold_cli.importers import migration
 from freehold_cli.locations import Manifest, Source
 from freehold_cli.yaml_documents import ManifestError, parse_documents
 
 _KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _KUSTOMIZE_GROUP = "kustomize.config.k8s.io/"
-_PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources"})
+_PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources", "components"})
 _INPUT_FIELDS = ("resources", "bases", "components", "patches")
 _BUILD_COMMANDS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _SUFFIXES = (".yaml", ".yml", ".json")
@@ -31,6 +32,14 @@ _LOCAL_CONFIG = "config.kubernetes.io/local-config"
 
 class _NeedsKustomize(Exception):
     """A kustomization uses a feature that only kustomize has. The message names it."""
+
+
+class _PlainKustomization(NamedTuple):
+    """The `resources` and `components` with their places, and the `namespace`, which may be empty."""
+
+    resources: list[tuple[str, Source]]
+    components: list[tuple[str, Source]]
+    namespace: str
 
 
 def read_documents(
@@ -82,8 +91,8 @@ def _read_directory(directory: Path, errors: list[str], *, recursive: bool) -> I
 def _build_kustomization(directory: Path, errors: list[str]) -> list[Manifest]:
     """Return the objects of a kustomization.
 
-    One that only lists local `resources` and sets `namespace` needs no other program. Any other is built by kustomize
-    or kubectl.
+    One that has only local `resources`, a `namespace` and the component of an import needs no other program. Any other
+    is built by kustomize or kubectl.
     """
     if not directory.exists():
         errors.append(f"{directory} does not exist; check the path")
@@ -160,7 +169,8 @@ def _find_kustomization(directory: Path) -> Path | None:
 def _build_plain(file: Path, parents: tuple[Path, ...], errors: list[str]) -> Iterator[Manifest]:
     """Build a kustomization without kustomize. `parents` are the directories that include it."""
     try:
-        resources, namespace = _read_plain_kustomization(file, errors)
+        resources, components, namespace = _read_plain_kustomization(file, errors)
+        kinds = {kind for name, source in components for kind in _read_component(file.parent, name, source)}
     except ManifestError as error:
         errors += error.errors
         return
@@ -168,7 +178,31 @@ def _build_plain(file: Path, parents: tuple[Path, ...], errors: list[str]) -> It
     for name, source in resources:
         for each in _read_resource(file.parent, name, source, roots, errors):
             if not _is_local_config(each):
-                yield _in_namespace(each, namespace) if namespace else each
+                patched = migration.apply_component(each, kinds)
+                yield _in_namespace(patched, namespace) if namespace else patched
+
+
+def _read_component(directory: Path, name: str, source: Source) -> list[str]:
+    """Return the kinds that the component of an import patches.
+
+    Raises:
+        ManifestError: The component is missing, or is not valid YAML.
+        _NeedsKustomize: It is another component.
+    """
+    if not (_is_remote(name) or Path(name).is_absolute()):
+        if (file := _find_kustomization(directory / name)) is None:
+            raise ManifestError(f"{source.location()}: {name}: kustomization.yaml not found; remove it from components")
+        errors: list[str] = []
+        documents = _load(file, errors)
+        if errors:
+            raise ManifestError(*errors)
+        if len(documents) == 1 and (kinds := migration.find_patched_kinds(documents[0][0])):
+            return kinds
+    raise _NeedsKustomize(f"{source.location()}: the component {name}")
+
+
+def _is_remote(name: str) -> bool:
+    return ":" in name or name.startswith("github.com/")
 
 
 def _read_resource(
@@ -183,7 +217,7 @@ def _read_resource(
             errors.append(f"{source.location()}: {file} includes itself; remove the cycle from resources")
         else:
             yield from _build_plain(file, roots, errors)
-    elif ":" in name or name.startswith("github.com/") or not path.resolve().is_relative_to(roots[-1]):
+    elif _is_remote(name) or not path.resolve().is_relative_to(roots[-1]):
         raise _NeedsKustomize(f"{source.location()}: the resource {name}")
     elif path.exists():
         yield from _objects(_load(path, errors), errors)
@@ -192,8 +226,8 @@ def _read_resource(
         errors.append(f"{source.location()}: {name}: No such file or directory{suggest(path.name, others)}")
 
 
-def _read_plain_kustomization(file: Path, errors: list[str]) -> tuple[list[tuple[str, Source]], str]:
-    """Return the `resources` with their places, and the `namespace`, which may be empty.
+def _read_plain_kustomization(file: Path, errors: list[str]) -> _PlainKustomization:
+    """Return the fields of a kustomization.
 
     Raises:
         ManifestError: The file is not a valid kustomization.
@@ -205,12 +239,18 @@ def _read_plain_kustomization(file: Path, errors: list[str]) -> tuple[list[tuple
     fields, source = documents[0]
     if other := sorted(fields.keys() - _PLAIN_FIELDS):
         raise _NeedsKustomize(f"{source.location(other[0])}: the field {other[0]}")
-    resources, namespace = fields.get("resources") or [], fields.get("namespace") or ""
-    if not (isinstance(resources, list) and all(isinstance(each, str) for each in resources)):
-        raise ManifestError(f"{source.location('resources')}: resources must be a list of paths")
+    namespace = fields.get("namespace") or ""
     if not isinstance(namespace, str):
         raise ManifestError(f"{source.location('namespace')}: namespace must be a string")
-    return [(each, source.child("resources", index)) for index, each in enumerate(resources)], namespace
+    return _PlainKustomization(_paths(fields, "resources", source), _paths(fields, "components", source), namespace)
+
+
+def _paths(fields: Mapping[str, Any], name: str, source: Source) -> list[tuple[str, Source]]:
+    """Return the items of a list of paths with their places, or raise ManifestError."""
+    paths = fields.get(name) or []
+    if not (isinstance(paths, list) and all(isinstance(each, str) for each in paths)):
+        raise ManifestError(f"{source.location(name)}: {name} must be a list of paths")
+    return [(each, source.child(name, index)) for index, each in enumerate(paths)]
 
 
 def _is_local_config(manifest: Mapping[str, Any]) -> bool:

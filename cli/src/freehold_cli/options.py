@@ -19,6 +19,13 @@ DEFAULT_ROLE = "FREEHOLD"
 """Default name of the role in `freehold role-script`."""
 
 
+class Layout(StrEnum):
+    """The division of imported resources into files."""
+
+    GROUPED = "grouped"
+    SPLIT = "split"
+
+
 class OutputFormat(StrEnum):
     """Output format."""
 
@@ -363,3 +370,7 @@ class ManifestOptions:
         str | None,
         typer.Option("--provider-config", metavar="[NAMESPACE/]NAME", help="ProviderConfig that the manifests use."),
     ] = None
+    layout: Annotated[
+        Layout,
+        typer.Option("--layout", help="Group small databases, schemas and roles, or split them into one file each."),
+    ] = Layout.GROUPED

@@ -24,6 +24,7 @@ from tests.harness.processes.emulator import EmulatorProcess
 
 PASSWORD = "Correct-Horse-7"
 ACCOUNT_KEY = "AWS_EU_CENTRAL_1.FH00001"
+ONLY_SCHEMA = ["kustomization.yaml", "migration/kustomization.yaml", "schemas/sales.raw.yaml"]
 SEED = {
     "users": {"ADMIN": {"password": PASSWORD, "roles": ["ACCOUNTADMIN"], "default_role": "ACCOUNTADMIN"}},
     "statements": ["CREATE DATABASE SALES", "CREATE SCHEMA SALES.RAW COMMENT = 'Landing zone'"],
@@ -59,7 +60,7 @@ def logins(emulator: EmulatorProcess, tmp_path: Path, monkeypatch: pytest.Monkey
 
 
 def run(*arguments: str) -> Result:
-    return CliRunner().invoke(app, ["import", *arguments], catch_exceptions=False)
+    return CliRunner().invoke(app, ["import", *arguments, "--layout=split"], catch_exceptions=False)
 
 
 def files(folder: str) -> dict[str, str]:
@@ -118,13 +119,13 @@ def test_provider_config_and_claims_come_from_the_cluster(emulator: EmulatorProc
     result = run("-n", "team", "--allowed-hosts", emulator.host, "--kind", "Database", "--kind", "Schema")
     assert result.exit_code == 0, result.output
     assert "already claimed" in result.stdout
-    assert sorted(files("manifests")) == ["kustomization.yaml", "schemas/sales.raw.yaml"]
+    assert sorted(files("manifests")) == ONLY_SCHEMA
 
 
 @pytest.mark.usefixtures("kube")
 def test_connection_skips_the_login_of_the_provider_config_in_the_cluster() -> None:
     result = run("-n", "team", "--connection", "default", "--kind", "Schema,User")
-    assert sorted(files("manifests")) == ["kustomization.yaml", "schemas/sales.raw.yaml"], result.output
+    assert sorted(files("manifests")) == ONLY_SCHEMA, result.output
 
 
 def test_force_keeps_the_manifests_of_applied_resources(kube: MemoryKube) -> None:

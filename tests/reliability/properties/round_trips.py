@@ -8,8 +8,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-import yaml
-
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.catalog.crd_rules import find_violations
 from freehold.kube.objects import Key
@@ -22,11 +20,12 @@ from freehold_cli.importers.account.claimed import Claimed
 from freehold_cli.importers.account.read import read_account
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.inventory import Inventory
-from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, render_folder
+from freehold_cli.importers.manifests import RenderOptions, render_folder
 from freehold_cli.importers.reader import Progress
 from freehold_cli.importers.result import ImportedResource, ImportResult
 from freehold_cli.importers.selection import Selection
 from tests.harness.fakes.emulated_account import OUR_ROLE
+from tests.harness.imported import build_files
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.edits import SpecEditor
@@ -54,8 +53,7 @@ async def assert_adopted_unchanged(env: PropertyEnvironment, resources: Sequence
     with_our_role = (replace(each, spec={**each.spec, "useRole": None}) for each in resources)
     folder = render_folder(ImportResult(tuple(with_our_role)), RenderOptions(NAMESPACE))
     assert not folder.result.failures, folder.result.failures
-    texts = (text for path, text in folder.files.items() if path != KUSTOMIZATION)
-    manifests = [each for text in texts for each in yaml.load_all(text, yaml.CSafeLoader)]
+    manifests = build_files(folder.files)
     violations = [(each, found) for each in manifests if (found := find_violations(each))]
     assert not violations, violations
     for name, keys in folder.secrets.items():

@@ -49,7 +49,9 @@ def import_account(
 
     if unmanaged:
         _reject_given(
-            ctx, ("out", "force", "observe"), "has no effect with --unmanaged, which writes no files; remove it"
+            ctx,
+            ("out", "force", "observe", "layout"),
+            "has no effect with --unmanaged, which writes no files; remove it",
         )
         list_unmanaged(selected, login_options, options, output_format)
         return

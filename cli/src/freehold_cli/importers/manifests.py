@@ -17,7 +17,7 @@ from freehold.snowflake.model.references import Scope, find_secret_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.tenancy.request import AccessRequest
-from freehold_cli.importers import names, specs
+from freehold_cli.importers import migration, names, specs
 from freehold_cli.importers.references import Linker, Node
 from freehold_cli.importers.requirements import Requirements, requirements
 from freehold_cli.importers.result import (
@@ -30,9 +30,17 @@ from freehold_cli.importers.result import (
     schema_group,
 )
 from freehold_cli.importers.yaml_text import format_comment, format_commented, format_document
+from freehold_cli.options import Layout
 
 KUSTOMIZATION = "kustomization.yaml"
+COMPONENT = "migration"
+"""The folder of the kustomize component."""
 
+_COMPONENT_COMMENT = (
+    "These settings override those of the manifests. Existing objects are adopted, and deleting a manifest drops, "
+    "disables and revokes nothing. When all resources are Ready, delete this folder and the line `components` in "
+    f"../{KUSTOMIZATION}."
+)
 _MAX_SPEC_BYTES = 1_000_000
 """The API server stores an object of at most 1.5 MiB, including its status and managed fields."""
 _GROUP_BY_TYPE: Mapping[str, Callable[..., Group]] = {
@@ -51,20 +59,22 @@ class RenderOptions:
         namespace: The namespace. None leaves it to kubectl.
         provider_config: The ProviderConfig, as `NAME` or `NAMESPACE/NAME`. None means the default.
         observe: The resources only observe their objects, instead of adopting them.
+        layout: The division into files.
     """
 
     namespace: str | None = None
     provider_config: str | None = None
     observe: bool = False
+    layout: Layout = Layout.GROUPED
 
-    def values_for(self, spec: Mapping[str, Any]) -> dict[str, Any]:
-        """Return the fields that every spec gets. An adoption keeps the spec's other management policies."""
+    @property
+    def common_values(self) -> dict[str, Any]:
+        """The fields that every manifest gets."""
         namespace, _, name = (self.provider_config or "default").rpartition("/")
         provider = {"providerRef": {"name": name, "namespace": namespace or None}}
         if self.observe:
             return provider | {"managementPolicies": {"observeOnly": True}}
-        policies = {**spec.get("managementPolicies", {}), "adoptionPolicy": "adopt"}
-        return provider | {"deletionPolicy": "Orphan", "managementPolicies": policies}
+        return provider
 
 
 @dataclass(frozen=True)
@@ -75,17 +85,19 @@ class Folder:
         files: The text of each file by its relative path. Empty if there is no resource.
         result: The input, in which each resource that was not written is a skipped object instead.
         secrets: The keys of each Secret that the resources refer to.
+        requirements_path: The file that ends with the requirements.
     """
 
     files: Mapping[str, str]
     result: ImportResult
     requirements: Requirements
     secrets: Mapping[str, tuple[str, ...]]
+    requirements_path: str
 
 
 @dataclass(frozen=True)
 class _Entry:
-    """A valid resource that names other objects by plain name."""
+    """A valid resource that names other objects by plain name. Only `request` has the settings of the component."""
 
     resource: ImportedResource
     kind: Kind
@@ -111,21 +123,39 @@ def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
     skipped = list(result.skipped)
     entries = list(_valid_entries(result.resources, options, skipped))
     nodes = [Node(each.kind, name, each.parts) for each, name in zip(entries, _resource_names(entries), strict=True)]
-    linker, documents = Linker(nodes), defaultdict[str, list[str]](list)
+    linker, documents = Linker(nodes), list[tuple[Group, str]]()
     secrets: dict[str, set[str]] = defaultdict(set)
     for entry, node in zip(entries, nodes, strict=True):
-        documents[names.file_path(_group(entry))].append(_document(entry, node, linker, options))
+        documents.append((_group(entry), _document(entry, node, linker, options)))
         for each in () if options.observe else find_secret_references(entry.spec):
             secrets[each.name].add(each.key)
     needs = requirements([each.request for each in entries])
-    paths = sorted(documents, key=lambda path: ("/" in path, path))
-    files = {path: "---\n".join(documents[path]) for path in paths}
+    files = _join_documents(documents, options.layout)
+    files[KUSTOMIZATION] = _kustomization(list(files), options)
+    requirements_path = KUSTOMIZATION
+    if not options.observe:
+        # The lists are needed only once, so they are deleted with the component.
+        requirements_path = f"{COMPONENT}/{KUSTOMIZATION}"
+        component = migration.build_component(each.kind.name for each in entries)
+        files[requirements_path] = format_comment(_COMPONENT_COMMENT) + format_document(component)
+    for sentence, lists in needs.sections():
+        files[requirements_path] += f"\n{format_comment(sentence)}{format_commented(lists)}"
     return Folder(
-        files | {KUSTOMIZATION: _kustomization(paths, needs, options)} if files else {},
+        files if entries else {},
         replace(result, resources=tuple(each.resource for each in entries), skipped=tuple(skipped)),
         needs,
         {name: tuple(sorted(keys)) for name, keys in sorted(secrets.items())},
+        requirements_path,
     )
+
+
+def _join_documents(documents: Sequence[tuple[Group, str]], layout: Layout) -> dict[str, str]:
+    """Return the text of each file. The documents of a group stay together, and follow those of their database."""
+    ordered = sorted(documents, key=lambda each: (each[0][1:2], each[0]))
+    texts = defaultdict[str, list[str]](list)
+    for path, (_, text) in zip(names.file_paths([group for group, _ in ordered], layout), ordered, strict=True):
+        texts[path].append(text)
+    return {path: "---\n".join(texts[path]) for path in sorted(texts, key=lambda path: ("/" in path, path))}
 
 
 def _valid_entries(
@@ -168,10 +198,12 @@ def _entry(resource: ImportedResource, options: RenderOptions) -> _Entry:
     if len(_text(resource)) > _MAX_SPEC_BYTES:
         raise ValueError(f"its spec is larger than {_MAX_SPEC_BYTES:,} bytes")
     secret = f"{_object_name(resource.name)}.{names.readable_name([kind.object_class])}"
-    spec = specs.parse_spec(
-        kind, specs.with_secret_references(kind.spec, resource.spec, secret) | options.values_for(resource.spec)
+    values = specs.with_secret_references(kind.spec, resource.spec, secret) | options.common_values
+    spec = specs.parse_spec(kind, values)
+    applied = spec if options.observe else kind.spec.model_validate(migration.with_settings(values))
+    request = AccessRequest(
+        kind, "", specs.managed_names(kind, spec), spec.use_role, touched_objects(spec, {}), applied
     )
-    request = AccessRequest(kind, "", specs.managed_names(kind, spec), spec.use_role, touched_objects(spec, {}), spec)
     return _Entry(resource, kind, spec, request)
 
 
@@ -233,10 +265,10 @@ def _document(entry: _Entry, node: Node, linker: Linker, options: RenderOptions)
     return "".join(map(format_comment, notes)) + format_document(manifest, expanded=["spec"])
 
 
-def _kustomization(paths: Sequence[str], needs: Requirements, options: RenderOptions) -> str:
+def _kustomization(paths: Sequence[str], options: RenderOptions) -> str:
     namespace = {"namespace": options.namespace} if options.namespace else {}
     document = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", **namespace}
-    text = format_document(document | {"resources": paths}, expanded=["resources"])
-    for sentence, lists in needs.sections():
-        text += f"\n{format_comment(sentence)}{format_commented(lists)}"
-    return text
+    text = format_document(document)
+    if not options.observe:
+        text += f"components: [{COMPONENT}]  # While this is listed, deleting a manifest leaves all access in place.\n"
+    return text + format_document({"resources": paths}, expanded=["resources"])

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any, Self
 
 Group = tuple[str, ...]
-"""The file of a resource, as a folder followed by exact Snowflake names. `render` makes a safe path from it."""
+"""The file of a resource, as a folder followed by exact Snowflake names. The layout may merge small files."""
 
 
 def database_group(database: str) -> Group:

@@ -67,7 +67,8 @@ class Output:
     def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
         """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
         installation, options = installation or Installation(), self.options
-        folder = render_folder(result, RenderOptions(options.namespace, options.provider_config, options.observe))
+        rendering = RenderOptions(options.namespace, options.provider_config, options.observe, options.layout)
+        folder = render_folder(result, rendering)
         if folder.files:
             with _reporting_errors(options.out):
                 self._keep_manifests(installation.applied, folder.files)
@@ -150,7 +151,7 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         _print_heading(f"\n{sentence}")
         console.print_fields([(rule, format_names(entries)) for rule, entries in lists.items()])
     if sections:
-        typer.echo(f"The complete lists are at the end of {KUSTOMIZATION}.")
+        typer.echo(f"The complete lists are at the end of {folder.requirements_path}.")
     if installation.missing_roles:
         _print_missing_roles(installation.missing_roles)
     if folder.files:

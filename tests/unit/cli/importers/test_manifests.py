@@ -15,6 +15,8 @@ from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, render, render_folder
 from freehold_cli.importers.result import ImportedResource, ImportResult, role_group
 from freehold_cli.importers.yaml_text import format_comment, format_document
+from freehold_cli.options import Layout
+from tests.harness.imported import build_files
 
 IN_RAW = {"databaseName": "SALES", "schemaName": "RAW_DATA"}
 COLUMNS = [{"name": "ID", "type": "NUMBER"}]
@@ -39,8 +41,7 @@ ESTATE = (
 
 
 def manifests(*resources: ImportedResource, options: RenderOptions | None = None) -> list[Any]:
-    files = render(ImportResult(resources), options or RenderOptions())
-    return [each for path, text in files.items() if path != KUSTOMIZATION for each in yaml.safe_load_all(text)]
+    return build_files(render(ImportResult(resources), options or RenderOptions()))
 
 
 def role(name: str) -> ImportedResource:
@@ -48,11 +49,11 @@ def role(name: str) -> ImportedResource:
 
 
 def test_files_are_compact_and_independent_of_the_order_of_the_input() -> None:
-    options = RenderOptions("data", "platform/main")
+    options = RenderOptions("data", "platform/main", layout=Layout.SPLIT)
     files = render(ImportResult(ESTATE), options)
     assert list(files.items()) == list(render(ImportResult(ESTATE[::-1]), options).items())
     paths = ["databases/sales.yaml", "roles/analyst.yaml", "schemas/sales.raw-data.yaml"]
-    assert list(files) == [*paths, KUSTOMIZATION]
+    assert list(files) == [*paths, KUSTOMIZATION, "migration/kustomization.yaml"]
     assert yaml.safe_load(files[KUSTOMIZATION])["resources"] == paths
     assert files["databases/sales.yaml"] == (
         "apiVersion: snowflake.freehold.dev/v1alpha1\n"
@@ -62,9 +63,25 @@ def test_files_are_compact_and_independent_of_the_order_of_the_input() -> None:
         "  name: SALES\n"
         "  providerRef: {name: main, namespace: platform}\n"
         "  useRole: OWNER\n"
-        "  deletionPolicy: Orphan\n"
-        "  managementPolicies: {adoptionPolicy: adopt}\n"
     )
+
+
+@pytest.mark.slow
+def test_small_groups_share_a_file_and_a_new_role_moves_no_other() -> None:
+    roles = [role(f"{('SALES', 'HR')[n % 2]}__S{n}__READ") for n in range(269)]
+    schema = {"databaseName": "HR", "schemaName": "BIG"}
+    sequences = [ImportedResource("Sequence", ("HR", "BIG", f"S{n}"), schema | {"name": f"S{n}"}) for n in range(10)]
+    database_role = ImportedResource("DatabaseRole", ("HR", "R"), {"databaseName": "HR", "name": "R"})
+    resources = (*ESTATE, *roles, *sequences, database_role, role("LOADER"))
+    files = render(ImportResult(resources), RenderOptions())
+    assert yaml.safe_load(files[KUSTOMIZATION])["resources"] == [
+        *("databases.yaml", "roles.yaml", "databases/hr.yaml"),
+        *("roles/hr.yaml", "roles/sales.yaml", "schemas/hr.big.yaml"),
+    ]
+    names = [each["metadata"]["name"] for each in yaml.safe_load_all(files["roles.yaml"])]
+    assert names == ["analyst", "admin", "analyst.t", "loader"], "the access of a role follows it"
+    later = render(ImportResult((role("HR_NEW"), *resources[::-1])), RenderOptions())
+    assert [path for path in later if later[path] != files[path]] == ["roles/hr.yaml", "migration/kustomization.yaml"]
 
 
 def test_names_of_written_objects_become_references() -> None:
@@ -88,7 +105,7 @@ def test_references_never_form_a_cycle() -> None:
 def test_a_required_secret_becomes_a_reference_with_a_note() -> None:
     folder = render_folder(ImportResult(ESTATE), RenderOptions())
     assert folder.secrets == {"sales.raw-data.key.secret": ("secret-string",)}
-    assert "# Needs Secret sales.raw-data.key.secret, key secret-string." in folder.files["schemas/sales.raw-data.yaml"]
+    assert "# Needs Secret sales.raw-data.key.secret, key secret-string." in folder.files["databases.yaml"]
 
 
 def test_requirements_are_the_entries_that_a_closed_provider_config_lacks() -> None:
@@ -154,8 +171,8 @@ HOSTILE = ("A_B", "A-B", "a_b", "A.B", "../../x", "/", "..", "x\n---\nkind: Secr
 
 def test_hostile_names_stay_in_the_folder_and_keep_their_value() -> None:
     resources = [role(each) for each in HOSTILE]
-    for path in render(ImportResult(tuple(resources)), RenderOptions()):
-        assert re.fullmatch(r"kustomization\.yaml|roles/[a-z0-9][a-z0-9-]{0,199}\.yaml", path)
+    for path in render(ImportResult(tuple(resources)), RenderOptions(layout=Layout.SPLIT)):
+        assert re.fullmatch(r"(migration/)?kustomization\.yaml|roles/[a-z0-9][a-z0-9-]{0,199}\.yaml", path)
     together = {each["spec"]["name"]: each["metadata"]["name"] for each in manifests(*resources)}
     assert together == {each.name[0]: manifests(each)[0]["metadata"]["name"] for each in resources}
     assert len(set(together.values())) == len(HOSTILE)

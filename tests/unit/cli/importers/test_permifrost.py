@@ -219,7 +219,7 @@ def test_command_writes_the_example_of_the_guide(tmp_path: Path) -> None:
     (tmp_path / "included.yml").write_text(yaml.safe_dump(example["roles"]))
     result = run(tmp_path, f"{DEFINED}roles: !include included.yml")
     assert result.exit_code == 0, result.stderr
-    assert expected in yaml.safe_load_all((tmp_path / "out/roles/analyst.yaml").read_text())
+    assert expected in yaml.safe_load_all((tmp_path / "out/roles.yaml").read_text())
 
 
 @pytest.mark.parametrize(

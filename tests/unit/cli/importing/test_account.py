@@ -68,7 +68,7 @@ def test_summary_omits_allowed_entries_and_the_files_keep_them(estate: Estate, t
     known = run(estate, tmp_path / "known", permissions=Permissions(spec, ("n", "default"), "n", "R"))
     unknown = run(estate, tmp_path / "unknown")
     assert ("allowedRoles" in known.stdout, "allowedRoles" in unknown.stdout) == (False, True)
-    assert len({each.read_text() for each in tmp_path.glob("*/kustomization.yaml")}) == 1
+    assert len({each.read_text() for each in tmp_path.glob("*/migration/kustomization.yaml")}) == 1
 
 
 @pytest.mark.parametrize(("exists", "owns", "exit_code"), [(False, False, 0), (True, False, 2), (False, True, 2)])
@@ -84,7 +84,10 @@ def test_force_ignores_the_claim_of_a_deleted_resource_that_never_owned_its_obje
     if owns:
         proof = ObjectProof(origin="created", created_on=store.now(), role="R", time=store.now())
         asyncio.run(store.replace(claim, claim.spec.with_lifecycle(proof=proof)))
-    assert (run(estate, tmp_path).exit_code, (tmp_path / "schemas/shop.mart.yaml").exists()) == (exit_code, True)
+    assert (run(estate, tmp_path).exit_code, "name: MART" in (tmp_path / "databases.yaml").read_text()) == (
+        exit_code,
+        True,
+    )
 
 
 @pytest.mark.parametrize(("name", "namespace", "is_shared"), [(None, "n", False), ("n/default", "tenant", True)])

@@ -116,7 +116,7 @@ def test_the_summary_has_all_counts_and_failures_set_the_exit_code(
     printed = capsys.readouterr()
     words = " ".join(printed.out.split())
     for each in (
-        "Wrote 1 resource in 2 files",
+        "Wrote 1 resource in 3 files",
         "system object 1 PUBLIC",
         "LISTING 2",
         "(1): users",
@@ -124,7 +124,7 @@ def test_the_summary_has_all_counts_and_failures_set_the_exit_code(
     ):
         assert each in words
     assert printed.err.startswith("error: [red]\\x1b: unknown type\n")
-    assert (raised.value.exit_code, (tmp_path / "roles/a.yaml").exists()) == (1, True)
+    assert (raised.value.exit_code, (tmp_path / "roles.yaml").exists()) == (1, True)
 
 
 def test_examples_of_skipped_objects_fit_in_a_line(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

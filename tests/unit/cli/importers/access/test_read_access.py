@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from typing import Any
 
 import pytest
-import yaml
 
 from freehold.claims.store import parse_claim
 from freehold.snowflake.access.held import Principal
@@ -14,12 +13,13 @@ from freehold.snowflake.kinds.grants.access_grants import parse_row
 from freehold_cli.importers.access import listing
 from freehold_cli.importers.grants import read_access
 from freehold_cli.importers.inventory import Inventory
-from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, render_folder
+from freehold_cli.importers.manifests import RenderOptions, render_folder
 from freehold_cli.importers.reader import Progress
 from freehold_cli.importers.result import ImportResult
 from freehold_cli.importers.selection import Selection
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import account_reader, granted_account
+from tests.harness.imported import build_files
 
 READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read"}]}
 
@@ -101,9 +101,8 @@ async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(s
     folder = render_folder(await read(estate, **selection), RenderOptions())
     assert not folder.result.failures
     assert not [each for each in estate.queries if each.startswith("SHOW GRANTS ON WAREHOUSE")], "read by object"
-    for text in (text for path, text in folder.files.items() if path != KUSTOMIZATION):
-        for manifest in yaml.safe_load_all(text):
-            estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
+    for manifest in build_files(folder.files):
+        estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
     assert (await estate.settle(), estate.errors) == ([], {})
     rows = [row for role in selection["roles"] for row in estate.sql(f'SHOW GRANTS TO ROLE "{role}"')]
     assert all(map(parse_row, rows)), "a row needs a query by object"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -13,12 +13,13 @@ import yaml
 from freehold.base import sql
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation
-from freehold_cli.importers.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
+from freehold_cli.importers.manifests import Folder, RenderOptions, render_folder
 from freehold_cli.importers.terraform.convert import convert_state, drafts
 from freehold_cli.importers.terraform.draft import NO_FIELD, NotConvertible
 from freehold_cli.importers.terraform.resource_types import REMOVED_TYPES, TYPES
 from freehold_cli.importers.terraform.state import Instance
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
+from tests.harness.imported import build_files
 from tests.harness.paths import DOCS
 from tests.harness.terraform import RESOURCES, type_of
 
@@ -98,9 +99,8 @@ def render_cases(*, offline: bool) -> Folder:
     return render_folder(convert_state(instances).result, RenderOptions())
 
 
-def manifests(folder: Folder) -> Iterator[Any]:
-    for path, text in folder.files.items():
-        yield from yaml.load_all(text, yaml.CSafeLoader) if path != KUSTOMIZATION else ()
+def manifests(folder: Folder) -> list[Any]:
+    return build_files(folder.files)
 
 
 def test_every_type_that_has_a_kind_is_converted_tested_and_documented() -> None:

@@ -32,7 +32,7 @@ def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
     account, scenario = demo.account, Scenario(demo.cluster)
     account.execute(ADMIN, "CREATE WAREHOUSE FREEHOLD")
     # The role script's last line. It lets administrators change Freehold's objects, which causes the drift.
-    account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE SYSADMIN")
+    account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE ACCOUNTADMIN")
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
     # These create the session roles of the teams' ProviderConfigs, and grant them to the user.

@@ -59,9 +59,13 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
             try:
                 verified = Provider.from_object(config)
                 settings = await logins.resolve(verified)
+                visibility = frozenset[str]()
                 for role, used in (await _specs_by_role(installation, kinds, config, verified.role or "")).items():
                     held = {each async for each in snowflake.account_privileges(settings, tag, role)}
-                    for finding in evaluate_role(name, role, held, kinds, used, is_shared=is_shared):
+                    if role == (verified.role or ""):
+                        # This role comes first, and proves absence for the others.
+                        visibility = FULL_VISIBILITY_PRIVILEGES & held
+                    for finding in evaluate_role(name, role, held | visibility, kinds, used, is_shared=is_shared):
                         yield finding
                 query, owned = partial(snowflake.query, settings, tag=tag), _owned_roles(claims, config)
                 async for finding in check_tenant_roles(query, sharings[name], list(sharings.values()), owned):

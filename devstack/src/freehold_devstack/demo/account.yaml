@@ -3,7 +3,7 @@ accounts:
   - organization: ACME
     name: DEMO
     roles:
-      FREEHOLD: {comment: Owns the objects that are declared in Kubernetes, granted_to: [SYSADMIN]}
+      FREEHOLD: {comment: Owns the objects that are declared in Kubernetes, granted_to: [ACCOUNTADMIN]}
     users:
       FREEHOLD:
         roles: [FREEHOLD]

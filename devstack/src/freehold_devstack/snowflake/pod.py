@@ -34,7 +34,7 @@ SEED = Seed(
         SeedAccount(
             organization="ACME",
             name="DEMO",
-            roles={"FREEHOLD": SeedRole(granted_to=["SYSADMIN"])},
+            roles={"FREEHOLD": SeedRole(granted_to=["ACCOUNTADMIN"])},
             users={"FREEHOLD": SeedUser(roles=["FREEHOLD"], default_role="FREEHOLD")},
             statements=[
                 "GRANT CREATE DATABASE, CREATE WAREHOUSE, CREATE ROLE, RESOLVE ALL ON ACCOUNT TO ROLE FREEHOLD"

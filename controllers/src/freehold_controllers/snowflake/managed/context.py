@@ -334,6 +334,7 @@ class Dependencies(CommonDependencies):
             details,
             # The spec is used to redact errors from detail queries. It is complete whenever those are requested.
             managed.spec if details else None,
+            provider=None if role_login.settings == login.settings else login.settings,
             require_active=self.require_active,
             check_registry=lambda each: self.registry.authorize(_claim_on(each, managed, login)),
             check_statement=self.check_statement,

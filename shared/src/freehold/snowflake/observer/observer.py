@@ -1,7 +1,7 @@
 """Read-only observation of one Snowflake object: its state, its owner, and proof of its absence.
 
-SHOW omits both absent and invisible objects. Absence is proved only if the query is complete, the role can see every
-object, or SHOW ... HISTORY records the drop.
+SHOW omits both absent and invisible objects. Absence is proved only if the query is complete, the role or that of
+the ProviderConfig can see every object, or SHOW ... HISTORY records the drop.
 """
 
 from __future__ import annotations
@@ -20,8 +20,13 @@ from freehold.snowflake.client.client import SnowflakeClient, inherited_roles
 from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS, ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, ListingTimedOut, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.kinds.common.grant_rows import matches_future_type, normalize_type, show_grants_to
-from freehold.snowflake.kinds.grants.access_grants import role_part
+from freehold.snowflake.kinds.common.grant_rows import (
+    matches_future_type,
+    normalize_type,
+    show_grants_on,
+    show_grants_to,
+)
+from freehold.snowflake.kinds.grants.access_grants import Grant, role_part
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
@@ -38,6 +43,11 @@ QueryFunction = Callable[[Sql], Awaitable[Sequence[Row]]]
 
 _INCONCLUSIVE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
 """Error classes that say nothing about the object's history."""
+
+_RESOLVED_TYPES = frozenset(
+    each.securable for each in KINDS.values() if each.show.proves_absence and not each.has_bindings
+)
+"""The object types whose names a role that sees all objects can always resolve."""
 
 
 async def was_dropped(
@@ -107,6 +117,7 @@ class Observer:
         details: Detail queries to run in a deep observation.
         spec: The object's spec, used to redact error messages. None if there is nothing to redact.
         logins: Returns the logins of the account's ProviderConfigs, which a change must not break.
+        provider: The settings with the ProviderConfig's role, if `settings` have another role.
     """
 
     snowflake: SnowflakeClient
@@ -118,6 +129,7 @@ class Observer:
     details: frozenset[str] = frozenset()
     spec: SnowflakeSpec | None = None
     logins: Callable[[], Sequence[CurrentLogin]] = field(default=tuple, kw_only=True)
+    provider: ConnectionSettings | None = field(default=None, kw_only=True)
 
     @property
     def view(self) -> Hashable:
@@ -225,6 +237,46 @@ class Observer:
         """Return True if the role can see every object in the account, so that invisible means absent."""
         return await self.snowflake.can_see_all_objects(self.settings, self.tag)
 
+    async def as_provider(self) -> Observer | None:
+        """Return an observer with the ProviderConfig's role, or None unless that is another role that sees all objects.
+
+        A useRole is usually the owner of the object, and sees little else.
+        """
+        settings = self.provider
+        if settings is None or settings.role is None:
+            return None
+        observer = Observer(self.snowflake, settings, settings.role, self.kind, self.target, self.tag)
+        return observer if await observer.can_see_all() else None
+
+    async def is_absent_for_provider(self, securable: Grant) -> bool:
+        """Return True if the role of `as_provider` cannot resolve the name of an object, so that it does not exist."""
+        if securable.type not in _RESOLVED_TYPES or (provider := await self.as_provider()) is None:
+            return False
+        try:
+            await provider.query(show_grants_on(securable.securable))
+        except SnowflakeError as error:
+            if error.error_class not in _INCONCLUSIVE_ERRORS:
+                raise
+            return error.error_class is ErrorClass.MISSING
+        return False
+
+    async def _is_target_absent_for_provider(self) -> bool:
+        if self.provider is None:
+            return False
+        if binding := self.target.binding:
+            # A role that sees all objects need not see their policies and tags, so one of the objects must be gone.
+            for object_type, name in binding.names:
+                if await self.is_absent_for_provider(Grant("", object_type, name.parts, name.arguments)):
+                    return True
+            return False
+        provider = await self.as_provider()
+        try:
+            return provider is not None and await provider.observe("shallow") is None
+        except SnowflakeError as error:
+            if error.error_class not in NOT_VISIBLE_ERRORS:
+                raise
+            return error.error_class is ErrorClass.MISSING
+
     async def has_account_privilege(self, privilege: str) -> bool:
         """Return True if the role has the account privilege, directly or by inheritance."""
         return await self.snowflake.has_account_privilege(self.settings, frozenset({privilege}), self.tag, self.role)
@@ -240,7 +292,9 @@ class Observer:
 
     async def classify_absence(self, proof: OwnershipProof | None) -> Absence:
         """Return whether an object that SHOW does not list is provably absent. `proof` names its instance."""
-        proved = self.kind.show.proves_absence and await self.can_see_all()
+        proved = self.kind.show.proves_absence and (
+            await self._is_target_absent_for_provider() or await self.can_see_all()
+        )
         if not proved and proof is not None:
             account = await self.snowflake.account_key(self.settings) if self.kind.show.row_filter else ""
             proved = await was_dropped(self.query, self.kind, self.target, proof, account)

@@ -75,7 +75,9 @@ async def _was_parent_listed(observer: Observer, spec: SnowflakeSpec) -> bool:
 
 def _parent_observer(observer: Observer, kind: Kind) -> Observer:
     target = kind.target(observer.target.parts[: kind.scope.value])
-    return Observer(observer.snowflake, observer.settings, observer.role, kind, target, observer.tag)
+    return Observer(
+        observer.snowflake, observer.settings, observer.role, kind, target, observer.tag, provider=observer.provider
+    )
 
 
 async def check_parents(observer: Observer, spec: SnowflakeSpec) -> Blocked | None:
@@ -146,6 +148,7 @@ async def check_contents(observer: Observer, subject: ReconcileInput, *, force: 
     blockers = blockers_to_check(observer.kind, force=force)
     if not blockers:
         return None
+    observer = await observer.as_provider() or observer
     listings = [each.listing(observer.target) for each in blockers]
     results = []
     for blocker, listing, rows in zip(blockers, listings, await run_listings(observer, listings), strict=True):

@@ -146,8 +146,8 @@ def render_script(
     yield f"CREATE ROLE IF NOT EXISTS {role_name};"
     for grant in statements:
         yield f"{grant.statement};" + (f" -- {grant.purpose}" if grant.purpose else "")
-    yield "-- Lets SYSADMIN manage the objects that Freehold creates."
-    yield f"GRANT ROLE {role_name} TO ROLE SYSADMIN;"
+    yield "-- Lets ACCOUNTADMIN manage Freehold's objects. Below SYSADMIN, the role could not inherit SYSADMIN."
+    yield f"GRANT ROLE {role_name} TO ROLE ACCOUNTADMIN;"
     if user is not None:
         yield f"GRANT ROLE {role_name} TO USER {sql.identifier(user)};"
 

@@ -127,7 +127,7 @@ def test_command_prints_script() -> None:
         'GRANT RESOLVE ALL ON ACCOUNT TO ROLE "FREEHOLD"; -- to confirm that an object no longer exists',
         'GRANT USAGE ON DATABASE "SALES" TO ROLE "FREEHOLD";',
         'GRANT USAGE ON SCHEMA "SALES"."RAW" TO ROLE "FREEHOLD";',
-        'GRANT ROLE "FREEHOLD" TO ROLE SYSADMIN;',
+        'GRANT ROLE "FREEHOLD" TO ROLE ACCOUNTADMIN;',
         'GRANT ROLE "FREEHOLD" TO USER "bot";',
     ]
 

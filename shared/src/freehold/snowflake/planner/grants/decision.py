@@ -314,19 +314,26 @@ def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof
     return decision
 
 
-def find_absent(rule: GrantRule, account: Account) -> str:
-    """Return the grantee, object or container of a rule that is absent or invisible, in words, or an empty string."""
+def absent_securable(rule: GrantRule, account: Account) -> Grant | None:
+    """Return the grantee, object or container of a rule that is absent or invisible, or None. It has no privilege."""
     listed, name = account.grants_of(rule.grantee), rule.prefix
     if () in listed.unreadable:
-        return str(rule.grantee)
+        return Grant("", rule.grantee.type, rule.grantee.parts)
     if not name:
-        return ""
+        return None
     if not any(each.is_pattern or each.on_container for each in rule.selectors):
-        return "" if listed.is_readable(name) else f"{rule.selectors[0].type.lower()} {Name(name)}"
+        first = max(rule.selectors, key=lambda each: len(each.prefix))
+        return None if listed.is_readable(name) else Grant("", first.type, name, first.arguments)
     listing = account.objects.listing_of(container_type := CONTAINER_TYPES[len(name)], name)
     if not listing.complete or Name(name) in listing or listed.within(name):
-        return ""
-    return f"{container_type.lower()} {Name(name)}"
+        return None
+    return Grant("", container_type, name)
+
+
+def find_absent(rule: GrantRule, account: Account) -> str:
+    """Return the `absent_securable` in words, or an empty string."""
+    absent = absent_securable(rule, account)
+    return f"{absent.type.lower()} {Name(absent.parts)}" if absent else ""
 
 
 def _desired(rule: GrantRule, objects: Objects) -> dict[Grant, Selector]:

@@ -1,0 +1,81 @@
+"""The ProviderConfig's role proves absence for a resource whose useRole sees only its own objects."""
+
+from __future__ import annotations
+
+import pytest
+
+from freehold.kube.objects import Key
+from tests.harness.tenants.role_sessions import RoleSessions
+
+pytestmark = pytest.mark.slow
+
+TABLE = {"objectType": "TABLE", "objectName": "D.PUBLIC.T"}
+SPECS: dict[str, dict[str, object]] = {
+    "Warehouse": {"name": "X"},
+    "Database": {"name": "X"},
+    "FileFormat": {"databaseName": "D", "schemaName": "PUBLIC", "name": "X", "type": "CSV"},
+    "GrantPrivilegesToAccountRole": {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": TABLE},
+    "TagAssociation": {"tagName": "D.PUBLIC.G", "tagValue": "v", **TABLE},
+}
+
+
+async def create(kind: str) -> tuple[RoleSessions, Key]:
+    estate = RoleSessions(
+        [
+            *("CREATE ROLE R", "CREATE ROLE TEAM", "GRANT ROLE TEAM TO ROLE R", "GRANT ROLE R TO ROLE ACCOUNTADMIN"),
+            "GRANT RESOLVE ALL ON ACCOUNT TO ROLE R",
+            "GRANT CREATE DATABASE, CREATE WAREHOUSE, CREATE ROLE ON ACCOUNT TO ROLE TEAM",
+        ]
+    )
+    for each in ("DATABASE D", "TABLE D.PUBLIC.T (A INT)", "TAG D.PUBLIC.G", "ROLE READER", "WAREHOUSE W"):
+        estate.sql(f"CREATE {each}", "TEAM")
+    estate.warehouse = "W"
+    estate.apply_provider_config(allowedRoles=["*"])
+    key = estate.apply(kind, "x", {**SPECS[kind], "useRole": "TEAM", "deletionPolicy": "Delete"})
+    await estate.reconcile(key)
+    assert not estate.sync_error(key)
+    return estate, key
+
+
+@pytest.mark.parametrize(
+    ("kind", "dropped"),
+    [
+        ("Warehouse", "WAREHOUSE X"),
+        ("FileFormat", "FILE FORMAT D.PUBLIC.X"),
+        ("GrantPrivilegesToAccountRole", "ROLE READER, TABLE D.PUBLIC.T"),
+        ("TagAssociation", "TABLE D.PUBLIC.T"),
+    ],
+)
+async def test_resource_of_a_dropped_object_is_deleted(kind: str, dropped: str) -> None:
+    estate, key = await create(kind)
+    for each in dropped.split(", "):
+        estate.sql(f"DROP {each}")
+    await estate.reconcile(estate.delete(key))
+    assert not estate.stored(key), estate.sync_error(key)
+
+
+@pytest.mark.parametrize(
+    ("kind", "hidden"),
+    [
+        ("Warehouse", "WAREHOUSE X"),
+        ("FileFormat", "DATABASE D"),
+        ("GrantPrivilegesToAccountRole", "TABLE D.PUBLIC.T"),
+        ("GrantPrivilegesToAccountRole", "DATABASE D"),
+        ("TagAssociation", "DATABASE D"),
+    ],
+)
+async def test_hidden_object_does_not_count_as_absent(kind: str, hidden: str) -> None:
+    estate, key = await create(kind)
+    estate.sql(f"GRANT OWNERSHIP ON {hidden} TO ROLE SYSADMIN COPY CURRENT GRANTS")
+    await estate.reconcile(estate.delete(key))
+    assert estate.sync_error(key).startswith(("NotVisible", "DeleteBlocked"))
+
+
+async def test_database_is_dropped_once_it_has_no_hidden_contents() -> None:
+    estate, key = await create("Database")
+    estate.sql("CREATE SCHEMA X.HIDDEN")
+    assert not await estate.reconcile(estate.delete(key))
+    assert "HIDDEN" in estate.sync_error(key)
+    estate.sql("DROP SCHEMA X.HIDDEN")
+    await estate.reconcile(key)
+    assert not estate.sql("SHOW DATABASES LIKE 'X'")

@@ -48,7 +48,7 @@ CLUSTER = root or go or crash
 .PHONY: test
 test: $(READY) ## Run the fast tests, and every kind on a real API server (KIND=Pipe runs all tests of one kind)
 ifdef KIND
-	$(PYTEST) --kind '$(KIND)' -m 'not ($(CLUSTER))' -n auto --maxprocesses 8
+	$(PYTEST) --kind '$(KIND)' -m 'not ($(CLUSTER) or client)' -n auto --maxprocesses 8
 else
 	@$(BIN)/python -m freehold_devstack.build.conda install kubernetes
 	$(PYTEST) -m 'not slow' -n auto --maxprocesses 8
@@ -56,7 +56,7 @@ endif
 
 # These tests often wait for servers, so use more workers than the two cores that the documented times assume.
 WORKERS = 4
-OMITTED = $(CLUSTER) or exhaustive
+OMITTED = $(CLUSTER) or exhaustive or client
 
 .PHONY: test-slow
 test-slow: $(READY) ## Run the slow tests, with matrices only for the representative kinds; needs neither root nor Go
@@ -69,7 +69,7 @@ test-cluster: test-prerequisites ## Run the end-to-end, cert-manager, CloudNativ
 
 .PHONY: test-all
 test-all: OMITTED = $(CLUSTER)
-test-all: test-prerequisites test test-slow test-cluster ## Run all tests with all cases; needs root and Go
+test-all: test-prerequisites test test-slow test-cluster ## Run all tests with all cases, and real Snowflake clients; needs root and Go
 
 .PHONY: test-prerequisites
 test-prerequisites: $(READY)
@@ -175,13 +175,18 @@ bench: $(READY) ## Run the benchmarks; needs Go
 
 LOCK := requirements.lock
 UPGRADE := --upgrade
+COMPILE = $(BIN)/uv pip compile --quiet $(UPGRADE) --universal --generate-hashes --no-header --no-annotate --python-version 3.11
 
 .PHONY: lock-programs
 lock-programs: $(READY) ## Resolve the programs from conda-forge into devstack/conda.lock (PLATFORMS=osx-arm64 for only one)
 	$(BIN)/python -m freehold_devstack.build.conda lock $(PLATFORMS)
 
+.PHONY: lock-clients
+lock-clients: $(READY) ## Resolve the environments of Permifrost, SnowDDL and dbt into tests/harness/clients/requirements
+	for file in tests/harness/clients/requirements/*.in; do $(COMPILE) --output-file $${file%.in}.lock $$file || exit 1; done
+
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies into requirements.lock
-	$(BIN)/uv pip compile --quiet $(UPGRADE) --universal --generate-hashes --no-header --no-annotate --python-version 3.11 \
+	$(COMPILE) \
 	    $(foreach name,freehold freehold-webhook freehold-controllers freehold-cli freehold-devstack,--no-emit-package $(name)) \
 	    --output-file $(LOCK) $(MEMBERS:%=%/pyproject.toml) --group pyproject.toml:dev --all-extras

@@ -18,7 +18,7 @@ from tests.harness.plugins.representative_kinds import REPRESENTATIVE_KINDS
 
 _ALL_KINDS = frozenset(each.kind for each in RESOURCES)
 
-_IMPLY_SLOW = frozenset({"matrix", "exhaustive", "crash", "go", "root"})
+_IMPLY_SLOW = frozenset({"matrix", "exhaustive", "client", "crash", "go", "root"})
 
 _SLOW_FOLDERS = tuple(
     ROOT / "tests" / each

@@ -16,6 +16,9 @@ from freehold_devstack.snowflake.server.control_client import ControlClient
 
 START_SECONDS = 60.0
 
+ACCOUNT_DOMAIN = "snowflakecomputing.com"
+"""The certificate is also valid for hosts in this domain, for clients that connect through a proxy."""
+
 
 class EmulatorProcess(JournalReader):
     """A running emulator process."""
@@ -37,6 +40,7 @@ class EmulatorProcess(JournalReader):
                     *(sys.executable, "-m", "freehold_devstack.snowflake"),
                     f"--seed={folder / 'seed.yaml'}",
                     f"--host={host}",
+                    f"--san=*.{ACCOUNT_DOMAIN}",
                     f"--tls-dir={folder / 'tls'}",
                     f"--ready-file={ready}",
                 ],

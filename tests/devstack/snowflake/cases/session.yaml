@@ -36,7 +36,7 @@ invalid statements:
   - {sql: SELECT $x, error: '002211', text: Session variable '$X' does not exist}
   - {sql: SELECT 'open, error: '001003', text: near '<EOF>'}
   - {sql: SELECT 1; SELECT 2, error: '000008', sqlstate: 0A000}
-  - {sql: INSERT INTO t VALUES (1), error: '000002', sqlstate: 0A000}
+  - {sql: DELETE FROM t, error: '000002', sqlstate: 0A000}
   - {sql: CREATE TABLE t (c INT), error: '090106', text: Cannot perform CREATE TABLE.}
   - {sql: CREATE THING t, error: '001003', text: unexpected 'THING'}
   - {sql: SHOW THINGS, error: '001003', sqlstate: '42000'}

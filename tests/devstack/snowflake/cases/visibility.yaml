@@ -114,7 +114,7 @@ rename, swap and undrop require the CREATE privilege on the destination:
 # https://docs.snowflake.com/en/sql-reference/sql/show-pipes, show-alerts
 show of opaque types without objects is empty:
   - CREATE DATABASE d
-  - {sql: SHOW PIPES IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, definition, owner, notification_channel, comment, integration, pattern, error_integration, owner_role_type, invalid_reason, kind]}
+  - {sql: SHOW PIPES IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, definition, owner, notification_channel, comment, integration, pattern, error_integration, owner_role_type, invalid_reason, kind, is_snowflake_managed]}
   - {sql: SHOW ALERTS LIKE 'a%' IN DATABASE d STARTS WITH 'A' LIMIT 5, rows: [], columns: [created_on, name, database_name, schema_name, owner, comment, warehouse, schedule, state, condition, action, owner_role_type]}
   - {sql: SHOW PIPES IN SCHEMA d.public LIMIT 5, error: '001003', sqlstate: '42000', text: unexpected 'LIMIT'}
   - {sql: SHOW DBT PROJECTS IN SCHEMA d.public, rows: [], columns: [created_on, name, database_name, schema_name, owner, comment]}

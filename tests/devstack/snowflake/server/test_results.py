@@ -138,6 +138,16 @@ async def test_describe_only_returns_columns_without_rows(emulator: SnowflakeEmu
     assert [row["name"] for row in emulator.sql("SHOW DATABASES", role="ACCOUNTADMIN").records()] == ["SNOWFLAKE"]
 
 
+async def test_description_of_a_select_compiles_the_view(emulator: SnowflakeEmulator, connect: Connect) -> None:
+    cursor = (await connect(emulator)).cursor()
+    for statement in ("CREATE DATABASE d", "CREATE TABLE t (a INT)", "CREATE VIEW v AS SELECT a FROM t"):
+        await cursor.execute(statement)
+    assert [column.name for column in await cursor.describe("SELECT * FROM v")] == ["A"]
+    await cursor.execute("DROP TABLE t")
+    with pytest.raises(DatabaseError, match="expansion of view"):
+        await cursor.describe("SELECT * FROM v")
+
+
 # Source: SFStatementType in snowflakedb/snowflake-jdbc.
 @pytest.mark.parametrize(
     ("sql", "number"),

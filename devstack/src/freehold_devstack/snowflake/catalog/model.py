@@ -407,6 +407,7 @@ class ShowGrammar:
         subsets: Keywords accepted before the type, as in SHOW USER FUNCTIONS, each with a predicate that filters the
             objects. These forms omit the built-in rows.
         built_in: Rows for Snowflake's built-in objects. The second cell is the name.
+        as_resource: Returns the JSON of an object for SHOW AS RESOURCE. None if that form is not supported.
     """
 
     columns: tuple[ShowColumn, ...]
@@ -423,6 +424,7 @@ class ShowGrammar:
     truncates: bool = False
     subsets: tuple[tuple[str, Callable[[CatalogObject], bool]], ...] = ()
     built_in: tuple[tuple[Scalar, ...], ...] = ()
+    as_resource: Callable[[Context, CatalogObject], str] | None = None
 
 
 Describer = Callable[[Context, CatalogObject], ResultSet]

@@ -62,3 +62,8 @@ SCHEMA_NAME = ShowColumn(text("schema_name"), _name_part(1))
 OWNER = ShowColumn(text("owner"), lambda context, obj: context.owner_name(obj))
 COMMENT = ShowColumn(text("comment"), property_getter("COMMENT"))
 OWNER_ROLE_TYPE = ShowColumn(text("owner_role_type"), _owner_role_type)
+
+
+def subtype_flag(word: str) -> ShowColumn:
+    """Return a column such as `is_dynamic`, for the first word of a type of table."""
+    return ShowColumn(text(f"is_{word.lower()}"), lambda _, table: "Y" if table.kind == f"{word} TABLE" else "N")

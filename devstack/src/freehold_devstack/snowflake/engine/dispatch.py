@@ -2,11 +2,14 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from itertools import pairwise
 
 from freehold_devstack.snowflake.catalog.model import Context, Statement, TypeRegistry
 from freehold_devstack.snowflake.catalog.tags import parse_account_tags
 from freehold_devstack.snowflake.objects.loading.stage import parse_list
+from freehold_devstack.snowflake.objects.relations.dml import parse_insert, parse_merge
+from freehold_devstack.snowflake.objects.relations.select_all import parse_select_all
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, phrases
 from freehold_devstack.snowflake.sql.results import ResultSet
@@ -22,14 +25,11 @@ from freehold_devstack.snowflake.statements.grants import (
     parse_show_grants,
 )
 from freehold_devstack.snowflake.statements.select import parse_select
-from freehold_devstack.snowflake.statements.session import parse_parameters, parse_use
+from freehold_devstack.snowflake.statements.session import parse_parameters, parse_transaction_control, parse_use
 from freehold_devstack.snowflake.statements.show import parse_show, parse_show_parameters
 
 _UNSUPPORTED_VERBS = frozenset(
-    phrases("""
-        BEGIN, CALL, COMMIT, COPY, DECLARE, DELETE, EXECUTE, EXPLAIN, GET, INSERT, MERGE, PUT, REMOVE, RM, ROLLBACK,
-        SET, TRUNCATE, UNSET, UPDATE, WITH
-    """)
+    phrases("CALL, COPY, DECLARE, DELETE, EXECUTE, EXPLAIN, GET, PUT, REMOVE, RM, SET, TRUNCATE, UNSET, UPDATE, WITH")
 )
 """Verbs of Snowflake statements that the emulator does not implement."""
 
@@ -126,6 +126,8 @@ def _dispatch_show(parser: Parser, types: TypeRegistry) -> Statement:
 
 
 def _dispatch_select(parser: Parser, _types: TypeRegistry) -> Statement:
+    if not parser.has_ahead("(") and parser.accept("*", "FROM"):
+        return parse_select_all(parser)
     return parse_select(parser)
 
 
@@ -137,13 +139,16 @@ _PARSERS: Mapping[str, Callable[[Parser, TypeRegistry], Statement]] = {
     "DESCRIBE": parse_describe,
     "DROP": parse_drop,
     "GRANT": parse_grant,
+    "INSERT": parse_insert,
     "LIST": parse_list,
     "LS": parse_list,
+    "MERGE": parse_merge,
     "REVOKE": parse_revoke,
     "SELECT": _dispatch_select,
     "SHOW": _dispatch_show,
     "UNDROP": parse_undrop,
     "USE": parse_use,
+    **{verb: partial(parse_transaction_control, verb) for verb in ("BEGIN", "COMMIT", "ROLLBACK")},
 }
 
 

@@ -18,6 +18,7 @@ from freehold_devstack.snowflake.engine.queries import Query, QueryHistory, Quer
 from freehold_devstack.snowflake.engine.seed import SeedAccount, populate_catalog
 from freehold_devstack.snowflake.engine.state import StateFile, StateLine
 from freehold_devstack.snowflake.objects import load
+from freehold_devstack.snowflake.objects.relations.select_all import SelectAll
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import LoginError, SqlError
 from freehold_devstack.snowflake.sql.redaction import redact
@@ -221,6 +222,8 @@ class Engine:
             result = statement.execute(context)
             limit = int(context.session_parameter("ROWS_PER_RESULTSET").value or 0)
             return ResultSet(result.columns, result.rows[:limit]) if limit else result
+        if isinstance(statement, SelectAll):
+            return statement.describe(context)
         if query.form.verb != "SELECT":
             raise errors.not_preparable()
         return ResultSet(statement.execute(context).columns, [])

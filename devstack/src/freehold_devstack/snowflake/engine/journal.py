@@ -17,7 +17,9 @@ OK = "ok"
 MULTI_STATEMENT = StatementForm("SEVERAL STATEMENTS")
 """Form of a multi-statement request. Each of its statements also has its own entry."""
 
-_READ_VERBS = frozenset({"DESC", "DESCRIBE", "LIST", "SELECT", "SHOW", "USE", MULTI_STATEMENT.verb})
+_READ_VERBS = frozenset(
+    {"BEGIN", "COMMIT", "DESC", "DESCRIBE", "LIST", "ROLLBACK", "SELECT", "SHOW", "USE", MULTI_STATEMENT.verb}
+)
 """Verbs of statements that do not change the account."""
 
 
@@ -127,6 +129,14 @@ class JournalReader(ABC):
         _assert_empty(
             f"each {verb} {kind}".rstrip() + " once", (entry for entry in succeeded if counts[_object_key(entry)] > 1)
         )
+
+    def assert_all_succeeded(self, *, since: int = 0) -> None:
+        """Assert that no statement failed.
+
+        Raises:
+            AssertionError: Lists the failed statements.
+        """
+        _assert_empty("no failures", (each for each in self.statements(since=since) if each.outcome not in {OK, None}))
 
     def assert_only_reads(self, *, since: int = 0) -> None:
         """Assert that all statements were read-only.

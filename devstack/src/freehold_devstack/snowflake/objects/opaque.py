@@ -4,8 +4,10 @@ The objects can be created, listed, renamed and dropped, and they follow their c
 https://docs.snowflake.com/en/sql-reference/sql/grant-privilege
 """
 
+from dataclasses import replace
+
 from freehold_devstack.snowflake.catalog.grammar import Clause, ObjectProperty, PropertyValues
-from freehold_devstack.snowflake.catalog.model import AccessRules, ObjectType, ShowGrammar
+from freehold_devstack.snowflake.catalog.model import AccessRules, ObjectType, ShowColumn, ShowGrammar
 from freehold_devstack.snowflake.catalog.show_columns import (
     COMMENT,
     CREATED_ON,
@@ -15,7 +17,8 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     SCHEMA_NAME,
 )
 from freehold_devstack.snowflake.sql.parser import Parser, phrases, plural_of
-from freehold_devstack.snowflake.sql.values import Text
+from freehold_devstack.snowflake.sql.results import text
+from freehold_devstack.snowflake.sql.values import Scalar, Text
 
 _IN_SCHEMA = {
     "AGENT, MCP SERVER": "MODIFY, MONITOR, USAGE",
@@ -69,7 +72,7 @@ def _skip_definition(parser: Parser) -> PropertyValues:
 
 def _declare(kind: str, container: str, privileges: str) -> ObjectType:
     location = (DATABASE_NAME, SCHEMA_NAME) if container == "SCHEMA" else ()
-    return ObjectType(
+    declared = ObjectType(
         kind=kind,
         plural=plural_of(kind),
         container=container,
@@ -87,6 +90,31 @@ def _declare(kind: str, container: str, privileges: str) -> ObjectType:
         ),
         relation=kind in _RELATIONS,
     )
+    if kind == "EVENT TABLE":
+        return _with_change_tracking(declared)
+    return declared
+
+
+def _with_change_tracking(table: ObjectType) -> ObjectType:
+    """Add the settings and columns that streams and SnowDDL need. The rest of a definition is still skipped."""
+
+    def parse_settings(parser: Parser) -> PropertyValues:
+        values: dict[str, Scalar] = {}
+        while not parser.at_end():
+            if parser.accept("CHANGE_TRACKING", "="):
+                values["CHANGE_TRACKING"] = parser.expect_one_of("TRUE", "FALSE") == "TRUE"
+            elif parser.accept("COMMENT", "="):
+                values["COMMENT"] = parser.string()
+            else:
+                parser.advance()
+        return values
+
+    columns = (
+        ShowColumn(text("cluster_by"), lambda *_: ""),
+        ShowColumn(text("retention_time"), lambda context, obj: str(context.retention(obj))),
+        ShowColumn(text("change_tracking"), lambda _, obj: "ON" if obj.properties.get("CHANGE_TRACKING") else "OFF"),
+    )
+    return replace(table, signature=parse_settings, show=replace(table.show, columns=(*table.show.columns, *columns)))
 
 
 TYPES = tuple(

@@ -35,7 +35,15 @@ IN_PROGRESS_ASYNC = "333334"
 _LOGIN_PARAMETERS = ("AUTOCOMMIT", "CLIENT_SESSION_KEEP_ALIVE", "CLIENT_TELEMETRY_ENABLED", "TIMEZONE")
 """Session parameters returned in the login response. The driver sends telemetry unless it is disabled here."""
 
-_STATEMENT_TYPES = {"SELECT": 0x1000, "USE": 0x4300, "SHOW": 0x4400, "DESCRIBE": 0x4500, MULTI_STATEMENT.verb: 0xA000}
+_STATEMENT_TYPES = {
+    "SELECT": 0x1000,
+    "INSERT": 0x3100,
+    "MERGE": 0x3400,
+    "USE": 0x4300,
+    "SHOW": 0x4400,
+    "DESCRIBE": 0x4500,
+    MULTI_STATEMENT.verb: 0xA000,
+}
 _ALTER_SESSION_TYPE, _DDL_TYPE = 0x4100, 0x6000
 """Statement type IDs for ALTER SESSION and for all verbs that have no entry above."""
 

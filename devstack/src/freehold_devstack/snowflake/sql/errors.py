@@ -824,6 +824,11 @@ def not_executing() -> SqlError:
     return SqlError(605, "57014", "Identified SQL statement is not currently executing.")
 
 
+def insert_value_count(expected: int, actual: int) -> SqlError:
+    text = f"Insert value list does not match column list expecting {expected} but got {actual}"
+    return SqlError(2020, "21S01", f"{COMPILATION}{text}")
+
+
 def no_warehouse() -> SqlError:
     text = "No active warehouse selected in the current session. Select an active warehouse with the 'use warehouse' "
     return SqlError(606, "57P03", f"{text}command.")

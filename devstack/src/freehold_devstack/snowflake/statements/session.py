@@ -1,4 +1,4 @@
-"""USE, ALTER SESSION and ALTER ACCOUNT."""
+"""USE, transactions, ALTER SESSION and ALTER ACCOUNT."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -142,6 +142,31 @@ def parse_use(parser: Parser, types: TypeRegistry) -> Statement:
             return UseObject(types[kind], parse_name(parser, types[kind], types))
     name = parser.name(parts=2)
     return UseObject(types["DATABASE" if len(name) == 1 else "SCHEMA"], name)
+
+
+# --- Transactions ---
+
+
+@dataclass(frozen=True)
+class TransactionControl:
+    """BEGIN, COMMIT or ROLLBACK. None has an effect, because DDL commits itself and the emulator stores no rows.
+
+    https://docs.snowflake.com/en/sql-reference/transactions#ddl
+    """
+
+    form: StatementForm
+
+    def execute(self, _context: Context) -> ResultSet:
+        return DONE
+
+
+def parse_transaction_control(verb: str, parser: Parser, _types: TypeRegistry) -> Statement:
+    """Parse the input after the verb. A BEGIN that opens a block or names the transaction is not supported."""
+    if not parser.accept("WORK") and verb == "BEGIN":
+        parser.accept("TRANSACTION")
+    if verb == "BEGIN" and not parser.at_end():
+        raise errors.unsupported(verb)
+    return TransactionControl(StatementForm(verb))
 
 
 # --- Session and account parameters ---

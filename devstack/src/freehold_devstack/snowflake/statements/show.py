@@ -26,6 +26,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     SCHEMA_NAME,
     property_getter,
     simulated_size,
+    subtype_flag,
     tabulate,
 )
 from freehold_devstack.snowflake.catalog.store import CatalogObject
@@ -137,6 +138,7 @@ _OBJECTS = ShowGrammar(
         OWNER,
         ShowColumn(text("retention_time"), lambda context, obj: str(context.retention(obj))),
         OWNER_ROLE_TYPE,
+        *map(subtype_flag, ("HYBRID", "DYNAMIC", "ICEBERG")),
     ),
     starts_with=True,
     limit=True,
@@ -168,6 +170,8 @@ def parse_show(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the input after SHOW, for any object type."""
     if (parse := parser.accept_any(types.extra_shows)) is not None:
         return parse(parser)
+    if parser.accept("AS", "RESOURCE"):
+        return _parse_as_resource(parser, types)
     terse_token = parser.token
     is_terse = parser.accept("TERSE")
     if parser.accept("OBJECTS"):
@@ -178,6 +182,15 @@ def parse_show(parser: Parser, types: TypeRegistry) -> Statement:
     if is_terse and object_type.show.terse is None:
         raise parser.unexpected(terse_token)
     return _parse_show_type(parser, types, object_type, terse=is_terse)
+
+
+def _parse_as_resource(parser: Parser, types: TypeRegistry) -> ShowType:
+    """Parse the rest of SHOW AS RESOURCE. The statement is not documented; SnowDDL sends it."""
+    object_type = parse_type(parser, types, plural=True)
+    if object_type.show.as_resource is None:
+        raise errors.unsupported(f"SHOW AS RESOURCE {object_type.plural}")
+    show = replace(object_type.show, columns=(ShowColumn(text("As Resource"), object_type.show.as_resource),))
+    return _parse_show_type(parser, types, replace(object_type, show=show))
 
 
 def _parse_show_type(

@@ -175,6 +175,7 @@ _COLUMNS = (
     OWNER_ROLE_TYPE,
     ShowColumn(text("invalid_reason"), _invalid_reason),
     ShowColumn(text("kind"), lambda _, pipe: "STREAMING" if "@" not in str(pipe.properties["DEFINITION"]) else "STAGE"),
+    ShowColumn(text("is_snowflake_managed"), lambda *_: "false"),
 )
 
 TYPE = ObjectType(

@@ -203,12 +203,12 @@ def _require_privileges(context: Context, source: CatalogObject, tracked: Sequen
         return
     context.require("SELECT", source, primary_only=True)
     for obj in tracked:
-        if obj.kind != "EXTERNAL TABLE" and not obj.properties["CHANGE_TRACKING"]:
+        if obj.kind != "EXTERNAL TABLE" and not obj.properties.get("CHANGE_TRACKING"):
             context.require(OWNERSHIP, obj, primary_only=True)
 
 
 def _enable_change_tracking(context: Context, source: CatalogObject) -> None:
-    if not source.properties["CHANGE_TRACKING"]:
+    if not source.properties.get("CHANGE_TRACKING"):
         context.catalog.set_properties(source, {"CHANGE_TRACKING": True})
 
 

@@ -1,5 +1,6 @@
 """DYNAMIC TABLE: https://docs.snowflake.com/en/sql-reference/sql/create-dynamic-table and related pages."""
 
+import json
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
@@ -53,7 +54,7 @@ from freehold_devstack.snowflake.objects.tables import view
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import parse_expression
 from freehold_devstack.snowflake.sql.datatypes import check_type_change, parse_data_type
-from freehold_devstack.snowflake.sql.parser import Literal, Parser, format_identifier
+from freehold_devstack.snowflake.sql.parser import Literal, Parser, format_identifier, parser_for
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text, timestamp
 from freehold_devstack.snowflake.sql.values import InvalidValueError, ObjectReference, Scalar, Text, choice
 
@@ -274,6 +275,41 @@ def _frozen_region(_context: Context, table: CatalogObject) -> Scalar:
     return f"IMMUTABLE WHERE ({table.properties[_FROZEN]})" if table.properties[_FROZEN] else None
 
 
+def _lag_as_resource(table: CatalogObject) -> dict[str, Scalar] | None:
+    match str(table.properties[_LAG]).split():
+        case ["DOWNSTREAM"]:
+            return {"type": "DOWNSTREAM"}
+        case [count, unit]:
+            return {"type": "USER_DEFINED", "seconds": int(count) * _SECONDS[unit.removesuffix("s")]}
+    return None
+
+
+def _as_resource(context: Context, table: CatalogObject) -> str:
+    """Return the fields that SnowDDL reads."""
+    values, (database, schema, name) = table.properties, context.catalog.path(table)
+    keys = None
+    if values[clustering.CLUSTER_BY]:
+        parser = parser_for(str(values[clustering.CLUSTER_BY]).removeprefix("LINEAR"))
+        keys = parser.parenthesized_list_of(parser.expression)
+    resource = {
+        "name": name,
+        "database_name": database,
+        "schema_name": schema,
+        "owner": OWNER.value(context, table),
+        "kind": "TRANSIENT" if values["TRANSIENT"] else "PERMANENT",
+        "columns": [{"name": each.name, "comment": each.comment} for each in columns_of(table)],
+        "query": view.view_query(table).text,
+        "cluster_by": keys,
+        "target_lag": _lag_as_resource(table),
+        "refresh_mode": _refresh_mode(table),
+        "warehouse": values["WAREHOUSE"],
+        "scheduler": values["SCHEDULER"],
+        "data_retention_time_in_days": context.retention(table),
+        "comment": values["COMMENT"] or None,
+    }
+    return json.dumps(resource)
+
+
 _COLUMNS = (
     CREATED_ON,
     NAME,
@@ -337,7 +373,7 @@ TYPE = ObjectType(
         *clustering.ACTIONS,
         *policies.TABLE_ACTIONS,
     ),
-    show=ShowGrammar(_COLUMNS, starts_with=True, limit=True),
+    show=ShowGrammar(_COLUMNS, starts_with=True, limit=True, as_resource=_as_resource),
     describe=lambda context, table: describe_columns(context, columns_of(table)),
     relation=True,
     subtype_of="TABLE",

@@ -22,6 +22,7 @@ from freehold_devstack.snowflake.catalog.show_columns import (
     OWNER_ROLE_TYPE,
     SCHEMA_NAME,
     simulated_size,
+    subtype_flag,
 )
 from freehold_devstack.snowflake.catalog.store import SEARCH_OPTIMIZATION, CatalogObject
 from freehold_devstack.snowflake.objects.databases.database import check_retention
@@ -158,10 +159,6 @@ def _constant(value: Scalar) -> Callable[[Context, CatalogObject], Scalar]:
     return lambda *_: value
 
 
-def _subtype_flag(word: str) -> ShowColumn:
-    return ShowColumn(text(f"is_{word.lower()}"), lambda _, table: "Y" if table.kind == f"{word} TABLE" else "N")
-
-
 def _row_count(context: Context, table: CatalogObject) -> int:
     return simulated_size(context, table, "rows")
 
@@ -190,14 +187,14 @@ _COLUMNS = (
         lambda context, obj: simulated_size(context, obj, "index") if obj.properties.get(SEARCH_OPTIMIZATION) else 0,
         feature=SEARCH_OPTIMIZATION,
     ),
-    _subtype_flag("EXTERNAL"),
+    subtype_flag("EXTERNAL"),
     ShowColumn(text("enable_schema_evolution"), _flag_getter("ENABLE_SCHEMA_EVOLUTION", "Y", "N")),
     OWNER_ROLE_TYPE,
     ShowColumn(text("is_event"), _constant("N")),
     ShowColumn(text("budget"), _constant(None)),
     ShowColumn(text("is_hybrid"), _constant("N")),
-    _subtype_flag("ICEBERG"),
-    _subtype_flag("DYNAMIC"),
+    subtype_flag("ICEBERG"),
+    subtype_flag("DYNAMIC"),
     ShowColumn(text("is_immutable"), _constant("N")),
 )
 _TERSE_COLUMNS = (_COLUMNS[0], _COLUMNS[1], ShowColumn(text("kind"), _constant("TABLE")), _COLUMNS[2], _COLUMNS[3])

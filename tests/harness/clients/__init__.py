@@ -1,0 +1,1 @@
+"""Unchanged Snowflake clients from PyPI, which run against the emulator."""

@@ -15,13 +15,12 @@ from freehold.snowflake.access.graph import (
 )
 from freehold.snowflake.access.held import (
     IMPORTED_PRIVILEGES,
-    OWNERSHIP,
     PUBLIC,
     HeldGrant,
     Principal,
     with_imported_privileges,
 )
-from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, OWNERSHIP, Grant
 from freehold_cli.importers.access.account import AccountGrants
 from freehold_cli.importers.inventory import is_system_database
 from freehold_cli.importers.reader import Progress

@@ -1,4 +1,4 @@
-"""Claims on the policies and keys that a resource sets through its own fields.
+"""Claims on the policies, keys and future ownership that a resource sets through its own fields.
 
 A reservation has the name of the claim that the separate kind takes, such as a MaskingPolicyApplication, so etcd
 decides between the two. It has no proof of ownership. It is live while its holder declares the field, or has applied it
@@ -8,7 +8,7 @@ if it owns its object.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from itertools import chain
@@ -68,10 +68,11 @@ class Wanted:
     tracked: Mapping[str, Claim]
 
     @classmethod
-    def of(cls, kind: Kind, spec: SnowflakeSpec, claim: ClaimSpec, tracked: Iterable[str] | None) -> Wanted:
-        """Return the reservations for the holder of `claim`, which is the resource's own claim."""
-        own, holder = claim.identity.identity, claim.holder.model_copy(update={"since": None})
-        declared, applied = declared_by(kind, spec, [own]), tracked_by(kind, tracked or (), own)
+    def of(cls, kind: Kind, spec: SnowflakeSpec, held: Sequence[ClaimSpec], tracked: Iterable[str] | None) -> Wanted:
+        """Return the reservations for a resource, given its own claims. There must be at least one."""
+        claim, own = held[0], [each.identity.identity for each in held]
+        holder = claim.holder.model_copy(update={"since": None})
+        declared, applied = declared_by(kind, spec, own), tracked_by(kind, tracked or (), own[0])
         claims = {
             each: new_claim(each, claim.identity.account.name, holder, reservation=True)
             for each in {*declared, *applied.values()}

@@ -227,6 +227,7 @@ values:
   RoleAccess.members.roles: [SYSADMIN, USERADMIN]
   RoleAccess.warehouses: [{name: READING, level: Use}, {name: "*", except: [READING], level: Operate}]
   RoleAccess.databases: [{name: SALES, level: Write}, {name: SALES*, privileges: [MONITOR]}]
+  RoleAccess.futureOwnership: [{inSchema: SALES.RAW, types: [SEQUENCE, PIPE]}, {inDatabase: SALES, types: [STREAM]}]
   RoleAccess.schemas:
     - {name: SALES.RAW, level: Write}
     - {name: SALES.*, level: Read}

@@ -479,6 +479,74 @@ spec:
                 maxItems: 1000
                 type: array
                 description: Access to objects of all other types.
+              futureOwnership:
+                items:
+                  description: The future objects in a database or schema that a role owns, whichever role creates them.
+                  properties:
+                    inDatabase:
+                      maxLength: 255
+                      minLength: 1
+                      pattern: ^[^\x00]+$
+                      type: string
+                      description: Name of the database. Case-sensitive. It has no effect in a schema with future grants on
+                        the same type.
+                    inSchema:
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                      description: Name of the schema, as DATABASE.SCHEMA. Case-sensitive. Alternative to inDatabase.
+                    types:
+                      description: Types of the objects, such as TABLE.
+                      items:
+                        enum:
+                        - AGENT
+                        - ALERT
+                        - CONTACT
+                        - CORTEX SEARCH SERVICE
+                        - DATA METRIC FUNCTION
+                        - DBT PROJECT
+                        - DYNAMIC TABLE
+                        - EVENT TABLE
+                        - EXTERNAL TABLE
+                        - FILE FORMAT
+                        - FUNCTION
+                        - GIT REPOSITORY
+                        - HYBRID TABLE
+                        - ICEBERG TABLE
+                        - IMAGE REPOSITORY
+                        - INTERACTIVE TABLE
+                        - MATERIALIZED VIEW
+                        - MCP SERVER
+                        - MODEL
+                        - NETWORK RULE
+                        - ONLINE FEATURE TABLE
+                        - PIPE
+                        - PROCEDURE
+                        - SCHEMA
+                        - SECRET
+                        - SEMANTIC VIEW
+                        - SEQUENCE
+                        - STAGE
+                        - STREAM
+                        - TABLE
+                        - TASK
+                        - TYPE
+                        - VIEW
+                        - WORKSPACE
+                        type: string
+                      maxItems: 50
+                      minItems: 1
+                      type: array
+                  required:
+                  - types
+                  type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of inDatabase and inSchema must be set
+                    rule: '(has(self.inDatabase) ? 1 : 0) + (has(self.inSchema) ? 1 : 0) == 1'
+                maxItems: 1000
+                type: array
+                description: Objects that the role owns from their creation. Only one role can own a type in a container.
+                  Existing objects keep their owner, also when the entry is removed.
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.roleName) ? 1 : 0) + (has(self.roleRef) ? 1 : 0) + (has(self.databaseRole) ? 1 : 0) + (has(self.databaseRoleRef)

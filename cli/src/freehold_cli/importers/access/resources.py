@@ -7,9 +7,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
 
-from freehold.snowflake.access.held import OWNERSHIP, HeldGrant, Principal
-from freehold.snowflake.kinds.grants.access_entries import Entry
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant
+from freehold.snowflake.access.held import HeldGrant, Principal
+from freehold.snowflake.kinds.grants.access_entries import Entry, is_pattern
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, OWNERSHIP, ROLE_TYPES, Grant
 from freehold.snowflake.kinds.grants.role_access import LIST_BY_TYPE, MAX_ENTRIES, ROLE_ACCESS, imported_spec
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import FoundGrant, spec_name
@@ -56,7 +56,9 @@ def _privilege_problem(privilege: str, object_type: str) -> str:
 
 def fits_role_access(held: HeldGrant) -> bool:
     """Return True if RoleAccess has a field for an importable grant."""
-    is_special = held.grant_option or held.grant.is_inherited or held.grant.privilege == OWNERSHIP
+    if held.grant.privilege == OWNERSHIP:
+        return SECURABLES[held.grant.type].supports_future_ownership and not is_pattern(held.grant.parts)
+    is_special = held.grant_option or held.grant.is_inherited
     return not (is_special or held.grant.type == "ACCOUNT" or held.grantee.type == "SHARE")
 
 
@@ -79,16 +81,18 @@ def role_resources(
         existing: The number of RoleAccess resources that the role has. New ones get other names.
         notes: Comments for the RoleAccess.
     """
-    memberships, privileges = [], []
+    single, privileges = [], []
     for each in grants:
         if each.grantee != role:
-            memberships.append(Entry(role.parts, each.grantee.type, each.grantee.parts, privileges=(MEMBER,)))
+            single.append(Entry(role.parts, each.grantee.type, each.grantee.parts, privileges=(MEMBER,)))
         elif each.grant.is_membership:
-            memberships.append(Entry(role.parts, each.grant.type, each.grant.parts, privileges=("USAGE",)))
+            single.append(Entry(role.parts, each.grant.type, each.grant.parts, privileges=("USAGE",)))
+        elif each.grant.privilege == OWNERSHIP:
+            single.append(Entry(role.parts, each.grant.type, each.grant.parts, privileges=(OWNERSHIP,)))
         else:
             privileges.append(each.grant)
     folded = fold(role.parts, privileges, objects, implied)
-    entries = sorted((*memberships, *folded.entries), key=_entry_order)
+    entries = sorted((*single, *folded.entries), key=_entry_order)
     for number, start in enumerate(range(0, len(entries), MAX_ENTRIES), start=existing + 1):
         spec = imported_spec(role.parts, entries[start : start + MAX_ENTRIES])
         name = role.parts if number == 1 else (*role.parts, str(number))

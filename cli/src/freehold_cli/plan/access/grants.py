@@ -11,7 +11,6 @@ from dataclasses import dataclass, field
 from freehold.snowflake.access.graph import AccessGraph
 from freehold.snowflake.access.held import (
     IMPORTED_PRIVILEGES,
-    OWNERSHIP,
     PUBLIC,
     SYSTEM_DATABASE,
     HeldGrant,
@@ -20,7 +19,7 @@ from freehold.snowflake.access.held import (
 )
 from freehold.snowflake.client.effects import Altered, Created, Disabled, Dropped, Effect, Granted, Revoked
 from freehold.snowflake.dry_run.changes import Changes, ObjectName, class_of
-from freehold.snowflake.kinds.grants.access_grants import ROLE_TYPES, Grant
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, ROLE_TYPES, Grant
 from freehold.snowflake.sql.securables import SECURABLES
 
 _PRINCIPAL_TYPES = (*ROLE_TYPES, "USER", "SHARE")

@@ -75,6 +75,7 @@ class Refusals:
             return effect
         if isinstance(effect, Granted):
             await self._require_object(client, *effect.grantee)
+            await self._check_no_future_owner(client, effect.grants[0])
             return await self._check_grants(client, effect)
         if not statement.text.startswith("DROP "):
             for each in client.touched_objects():
@@ -178,6 +179,14 @@ class Refusals:
                 f"Insufficient privileges to operate on {_noun(object_type)} '{'.'.join(parts) or 'ACCOUNT'}'."
             )
         return replace(effect, grants=tuple(allowed))
+
+    async def _check_no_future_owner(self, client: ExternalClient, grant: Grant) -> None:
+        if grant.privilege != "OWNERSHIP":
+            return
+        existing = await self._dry_run.future_grants_in(client.settings, grant.type, grant.parts, client.tag)
+        for owner, privilege, _ in existing:
+            if privilege == grant.privilege:
+                raise SnowflakeError(f"A future grant of OWNERSHIP to {owner} already exists.", number=3504)
 
     # --- Attached policies ---
 

@@ -177,7 +177,7 @@ async def _claim(
         return Held(resource, claims.handles), claims.stale
     spec, tracked = managed.spec, inherited or writer.tracked
     wanted = await without_blocking(
-        partial(Wanted.of, managed.kind, spec, claims.handles[0].spec, tracked), spec, tracked
+        partial(Wanted.of, managed.kind, spec, [each.spec for each in claims.handles], tracked), spec, tracked
     )
     return Held(resource, claims.handles, wanted, await acquire_reservations(deps, managed, wanted)), claims.stale
 

@@ -9,9 +9,9 @@ from contextlib import suppress
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Name
 from freehold.claims.model import Claim, ClaimSpec, Holder
-from freehold.snowflake.access.held import OWNERSHIP, HeldGrant
+from freehold.snowflake.access.held import HeldGrant
 from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector, parse_entry
-from freehold.snowflake.kinds.grants.access_grants import Grantee
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grantee
 from freehold.snowflake.planner.grants.rule import parse_rule, selectors_on
 from freehold.snowflake.sql import bindings
 
@@ -28,7 +28,8 @@ class Coverage:
             with suppress(InvalidName, KeyError):
                 grantee, selectors = _parse_claim(claim)
                 for each in selectors:
-                    self._selectors[grantee, each.prefix].append((each, claim))
+                    owner = None if OWNERSHIP in each.privileges else grantee
+                    self._selectors[owner, each.prefix].append((each, claim))
                 if entry := parse_entry(claim.identity.identity.name):
                     self._role_access[Grantee.role(entry.role)].add(claim.holder.namespaced_name)
 

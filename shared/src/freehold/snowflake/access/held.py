@@ -10,6 +10,7 @@ from freehold.base.identifiers import qualified_as_needed, unquote, with_argumen
 from freehold.base.identity import Name
 from freehold.snowflake.kinds.common.grant_rows import is_inherited, is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_grants import (
+    OWNERSHIP,
     ROLE_TYPES,
     TYPE_BY_SHOWN,
     Grant,
@@ -22,7 +23,6 @@ from freehold.snowflake.kinds.grants.access_grants import (
 from freehold.snowflake.model.observation import Row, has_grant_option
 from freehold.snowflake.sql.bindings import INHERITED
 
-OWNERSHIP = "OWNERSHIP"
 IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
 SYSTEM_DATABASE = "SNOWFLAKE"
 

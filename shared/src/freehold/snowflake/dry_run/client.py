@@ -210,16 +210,22 @@ class DryRunClient(SnowflakeClient):
 
         Those of a schema override those of its database ("GRANT <privileges>" in the Snowflake SQL reference).
         """
-        found = []
         for depth in range(len(name.parts) - 1, 0, -1):
-            query = show_grants_on(Grant("", "TABLE", name.parts[:depth], future=True).securable)
-            for row in await self._query_if_readable(settings, query, tag):
-                grant = parse_future_row(row)
-                grantee = parse_grantee(name.parts[0], {**row, "granted_to": row.get("grant_to")})
-                if grant and grantee and grant.type == object_type:
-                    found.append((grantee, grant.privilege, has_grant_option(row)))
-            if found:
-                break
+            if found := await self.future_grants_in(settings, object_type, name.parts[:depth], tag):
+                return found
+        return []
+
+    async def future_grants_in(
+        self, settings: ConnectionSettings, object_type: str, container: tuple[str, ...], tag: QueryTag
+    ) -> list[tuple[Grantee, str, bool]]:
+        """Return the grantee, privilege and grant option of each visible future grant on a type in a container."""
+        found = []
+        query = show_grants_on(Grant("", "TABLE", container, future=True).securable)
+        for row in await self._query_if_readable(settings, query, tag):
+            grant = parse_future_row(row)
+            grantee = parse_grantee(container[0], {**row, "granted_to": row.get("grant_to")})
+            if grant and grantee and grant.type == object_type:
+                found.append((grantee, grant.privilege, has_grant_option(row)))
         return found
 
     async def _alter(self, settings: ConnectionSettings, altered: Altered, tag: QueryTag) -> None:

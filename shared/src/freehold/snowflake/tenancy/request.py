@@ -15,6 +15,7 @@ from freehold.base.identity import Binding, Name, namespace_class_of
 from freehold.custom_kind import CustomKind
 from freehold.snowflake.kinds.grants.access_entries import parse_entry
 from freehold.snowflake.kinds.grants.access_grants import role_part
+from freehold.snowflake.kinds.grants.role_access import RoleAccessSpec
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import TouchedObject, accepts_sql, sql_texts
@@ -143,6 +144,7 @@ class AccessRequest:
             yield RequiredOperation(Operation.GRANT_ON_ACCOUNT, "spec", str(self.names[0]))
         if self.observes:
             return
+        yield from self._future_ownership()
         if self.adopts:
             yield self._adoption(Operation.ADOPT)
         if is_force_destroy(self.annotations) and not (kind.is_grant or kind.is_role):
@@ -155,6 +157,11 @@ class AccessRequest:
             description = f"running the code of {self._target} as the ProviderConfig's own role"
             yield RequiredOperation(Operation.RUN_SQL, cause, description, "Set spec.useRole to a role of your team")
         yield from self._privileged_operations(kind)
+
+    def _future_ownership(self) -> Iterator[RequiredOperation]:
+        if isinstance(self.spec, RoleAccessSpec) and self.spec.future_ownership:
+            description = "choosing the owner of future objects"
+            yield RequiredOperation(Operation.TRANSFER_OWNERSHIP, "spec.futureOwnership", description)
 
     def _privileged_operations(self, kind: Kind) -> Iterator[RequiredOperation]:
         """Yield the operations that can lead to a login as an existing user, or to the files of Freehold's user."""

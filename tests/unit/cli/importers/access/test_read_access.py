@@ -210,9 +210,8 @@ async def test_grants_that_come_with_a_new_account_are_skipped() -> None:
 
 async def test_ownership_of_future_objects_is_imported() -> None:
     result = await read(granted_account("GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA D.S TO ROLE TEAM"), roles=("TEAM",))
-    assert [each.spec for each in result.resources if each.kind == "GrantOwnership"] == [
-        {"accountRole": "TEAM", "future": {"objectTypePlural": "TABLES", "inSchema": "D.S"}}
-    ]
+    assert role_access(result)["TEAM"]["futureOwnership"] == [{"inSchema": "D.S", "types": ["TABLE"]}]
+    assert "GrantOwnership" not in {each.kind for each in result.resources}
 
 
 async def test_users_of_a_privileged_role_are_imported_only_on_request() -> None:

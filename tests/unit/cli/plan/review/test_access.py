@@ -237,11 +237,14 @@ async def test_recreated_table_loses_only_the_grants_that_are_not_made_again() -
     assert lines(plan) == ["- REPORTER (ANN) no longer reads SHOP.RAW: table T"]
 
 
-async def test_future_ownership_is_shown_and_applies_to_a_new_table() -> None:
+@pytest.mark.parametrize("kind", ["GrantOwnership", "RoleAccess"])
+async def test_future_ownership_is_shown_and_applies_to_a_new_table(kind: str) -> None:
     script = "GRANT USAGE ON DATABASE SHOP TO ROLE TEAM; GRANT USAGE ON SCHEMA SHOP.RAW TO ROLE TEAM"
     future = {"objectTypePlural": "TABLES", "inSchema": "SHOP.RAW"}
     estate = account(f"{script}; GRANT ROLE TEAM TO ROLE R")
     owner = resource("GrantOwnership", "future", future=future, accountRole="TEAM")
+    if kind == "RoleAccess":
+        owner = access("TEAM", futureOwnership=[{"inSchema": "SHOP.RAW", "types": ["TABLE"]}])
     assert lines(await check_commit(estate, owner)) == ["+ TEAM (JANE) owns SHOP.RAW: future tables"]
     assert lines(await check_commit(estate, owner | table("NEW"))) == ["+ TEAM (JANE) owns SHOP.RAW: table NEW"]
 

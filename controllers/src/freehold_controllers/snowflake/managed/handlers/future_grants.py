@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from freehold.api.reasons import Reason
 from freehold.base.text import format_names
+from freehold.catalog import reservations
 from freehold.snowflake.observer.grants import overriding_schemas
 from freehold_controllers.common.status import OVERRIDDEN
 from freehold_controllers.snowflake.managed.context import reconcile_request
@@ -19,11 +20,17 @@ async def report_overriding_schemas(ctx: ReconcileContext, resource: PreparedRes
     if not ctx.observed_deep or resource.observe_only:
         return
     requested = reconcile_request(resource.managed.object) != ctx.writer.stored.last_handled_reconcile_now
-    # All bindings of a resource have the same target, so checking the first is enough.
-    client, message = resource.client_for(resource.resolved.names[0]), ""
-    if schemas := await overriding_schemas(client, ctx.not_before, 0 if requested else _MAX_AGE_SECONDS):
+    max_age = 0 if requested else _MAX_AGE_SECONDS
+    # All bindings of a resource have the same target. A RoleAccess has its future ownership as reservations.
+    reserved = reservations.declared_by(
+        resource.managed.kind, resource.managed.spec, resource.resolved.identities or ()
+    )
+    schemas, message = set[str](), ""
+    for name in (resource.resolved.names[0], *(each.name for each in reserved)):
+        schemas.update(await overriding_schemas(resource.client_for(name), ctx.not_before, max_age))
+    if schemas:
         message = (
-            f"the grant has no effect in {format_names(schemas)}, because schema-level future grants on the same "
-            "object type override database-level ones. Add the grant at the schema level too."
+            f"the grant has no effect in {format_names(sorted(schemas))}, because schema-level future grants on the "
+            "same object type override database-level ones. Add the grant at the schema level too."
         )
     ctx.writer.report_notice(OVERRIDDEN, Reason.FUTURE_GRANT_OVERRIDDEN, message)

@@ -13,10 +13,10 @@ from itertools import takewhile
 
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, Grant, role_part
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, OWNERSHIP, ROLE_TYPES, Grant, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS
 from freehold.snowflake.sql.privileges import show_grants_names
-from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
 Parts = tuple[str, ...]
 
@@ -269,7 +269,8 @@ class Entry:
         role: Name parts of the role. A database role has two.
         type: Keyword of the securable type. Empty for the only entry of a spec whose lists are empty.
         parts: Name parts. Except in a membership, `*` matches any characters.
-        privileges: Sorted privileges. A membership has the privilege of its `Grant`.
+        privileges: Sorted privileges. A membership has the privilege of its `Grant`. OWNERSHIP is that of the future
+            objects of the type, and `parts` is then the exact name of their container.
         excluded: Sorted patterns of the `except` field.
     """
 
@@ -281,11 +282,19 @@ class Entry:
     excluded: tuple[Parts, ...] = ()
     arguments: tuple[str, ...] | None = None
 
+    @property
+    def future_ownership(self) -> Grant | None:
+        """The future grant of OWNERSHIP that the entry declares, or None."""
+        return Grant(OWNERSHIP, self.type, self.parts, future=True) if OWNERSHIP in self.privileges else None
+
     @cached_property
     def selectors(self) -> tuple[Selector, ...]:
         """The selectors of the entry. That of its own objects comes first."""
         if not self.type:
             return ()
+        if self.future_ownership:
+            # The objects that it has reached are not selected, because their ownership cannot be revoked.
+            return (Selector(self.privileges, self.type, self.parts, literal=len(self.parts), on_container=True),)
         privileges = LEVELS[self.type][self.level] if self.level else self.privileges
         own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments)
         if not (self.level and self.type == "SCHEMA"):
@@ -308,7 +317,8 @@ class Entry:
     def written_grants(self) -> Iterator[Grant]:
         """The grants on the entry's own name and on its database, with any wildcard as part of the name."""
         for each in self.selectors[:2]:
-            yield from (Grant(name, each.type, each.parts, False, each.arguments) for name in each.privileges)
+            for name in each.privileges:
+                yield Grant(name, each.type, each.parts, each.on_container, each.arguments)
 
     @property
     def binding(self) -> Binding:
@@ -318,6 +328,8 @@ class Entry:
         if not self.type:
             return Binding(head)
         name = Name(self.parts, self.arguments)
+        if ownership := self.future_ownership:
+            return Binding((*head, f"WITH {OWNERSHIP} ON {ownership.securable[0]}", name))
         if MEMBER in self.privileges or self.type in ROLE_TYPES:
             return Binding((*head, f"{'TO' if MEMBER in self.privileges else _MEMBER_OF} {self.type}", name))
         given = f"LEVEL {self.level.upper()}" if self.level else PRIVILEGE_SEPARATOR.join(self.privileges)
@@ -338,6 +350,8 @@ def parse_entry(name: Name | Binding | None) -> Entry | None:
         if keywords.startswith(prefix):
             return Entry(role.parts, keywords.removeprefix(prefix), own.parts, privileges=(privilege,))
     given, _, object_type = keywords.removeprefix("WITH ").rpartition(" ON ")
+    if given == OWNERSHIP:
+        object_type = type_for_plural(object_type.removeprefix("FUTURE ").rpartition(" IN ")[0]).keyword
     level = given.removeprefix("LEVEL ").capitalize() if given.startswith("LEVEL ") else None
     privileges = () if level else tuple(given.split(PRIVILEGE_SEPARATOR))
     return Entry(role.parts, object_type, own.parts, level, privileges, tuple(e.parts for e in excluded), own.arguments)

@@ -13,6 +13,7 @@ from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
 
+OWNERSHIP = "OWNERSHIP"
 MEMBER = "MEMBER"
 """Takes the place of the privilege if the role itself is granted to a user or another role."""
 ROLE_TYPES = ("ROLE", "DATABASE ROLE")

@@ -30,6 +30,7 @@ from freehold.base.identifiers import (
     split_exact_signature,
     with_arguments,
 )
+from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
 from freehold.snowflake.kinds.grants._fields import Privilege
@@ -40,12 +41,15 @@ from freehold.snowflake.kinds.grants.access_entries import (
     exact_prefix,
     is_pattern,
     is_plain,
+    parse_entry,
 )
-from freehold.snowflake.kinds.grants.access_grants import MEMBER, ROLE_TYPES, depth_of
+from freehold.snowflake.kinds.grants.access_grants import MEMBER, OWNERSHIP, ROLE_TYPES, depth_of
 from freehold.snowflake.kinds.grants.access_levels import LEVELS
-from freehold.snowflake.model.capabilities import spec_name
+from freehold.snowflake.kinds.grants.grant_ownership import GRANT_OWNERSHIP
+from freehold.snowflake.model.capabilities import Reservation, spec_name
 from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import GrantKind, Kind
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import name_warning
@@ -75,6 +79,7 @@ _Dotted = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 _ObjectType = Annotated[
     str, OneOf(keywords(each for each in SECURABLES.values() if each.grantable and each.keyword not in LIST_BY_TYPE))
 ]
+_OwnedType = Annotated[str, OneOf(keywords(each for each in SECURABLES.values() if each.supports_future_ownership))]
 
 
 def _items(max_length: int = MAX_ENTRIES, **options: Any) -> Any:
@@ -140,6 +145,19 @@ class ObjectAccess(_Access):
     """For tables and views, the privileges that the same level on a schema gives on them."""
 
 
+class OwnedFutureObjects(Model):
+    """The future objects in a database or schema that a role owns, whichever role creates them."""
+
+    model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("inDatabase", "inSchema")))
+
+    in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
+    """Name of the database. Case-sensitive. It has no effect in a schema with future grants on the same type."""
+    in_schema: Annotated[_Dotted, Names("SCHEMA", "grantOn", split_exact)] | None = None
+    """Name of the schema, as DATABASE.SCHEMA. Case-sensitive. Alternative to inDatabase."""
+    types: list[_OwnedType] = Field(min_length=1, max_length=50)
+    """Types of the objects, such as TABLE."""
+
+
 class Members(Model):
     """The users and roles that a role is granted to."""
 
@@ -172,6 +190,10 @@ class RoleAccessSpec(SnowflakeSpec):
     """Access to schemas. A pattern also applies to schemas that are created later, from the next resync on."""
     objects: list[ObjectAccess] | None = _items()
     """Access to objects of all other types."""
+    future_ownership: list[OwnedFutureObjects] | None = _items()
+    """Objects that the role owns from their creation. Only one role can own a type in a container. Existing objects
+    keep their owner, also when the entry is removed.
+    """
 
 
 def entries_of(spec: RoleAccessSpec, role: Parts) -> dict[Entry, str]:
@@ -207,6 +229,34 @@ def _entry_parsers(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Cal
         for index, item in enumerate(getattr(spec, field) or ()):
             path = f"{field}[{index}]"
             yield path, partial(_access, object_type or item.type, item, role, path)
+    for index, owned in enumerate(spec.future_ownership or ()):
+        for position, object_type in enumerate(owned.types):
+            path = f"futureOwnership[{index}]"
+            yield f"{path}.types[{position}]", partial(_future_ownership, object_type, owned, role, path)
+
+
+def _future_ownership(object_type: str, item: OwnedFutureObjects, role: Parts, path: str) -> Entry:
+    with errors_at(path):
+        if item.in_database and not item.in_schema:
+            container = Named((item.in_database,)).parts
+        elif item.in_schema and not item.in_database:
+            container = _split("SCHEMA", item.in_schema)
+        else:
+            raise InvalidName("exactly one of inDatabase and inSchema must be set")
+        if is_pattern(container):
+            raise InvalidName(f"{join_exact(container)!r} is a pattern; name each schema, or use inDatabase")
+        if depth_of(object_type) <= len(container):
+            raise InvalidName(f"type {object_type} requires inDatabase")
+        if role[1:] and role[0] not in (container[0], _UNRESOLVED):
+            raise InvalidName(f"{join_exact(container)!r} is not in the database of the role; use an account role")
+    return Entry(role, object_type, container, privileges=(OWNERSHIP,))
+
+
+def _reserved_ownership(target: Target, _spec: RoleAccessSpec) -> Iterator[Binding]:
+    """Yield the binding that a GrantOwnership has for the same future objects. It does not name the owner."""
+    entry = parse_entry(target.binding)
+    if entry and entry.future_ownership:
+        yield bindings.ownership(entry.future_ownership.securable)
 
 
 def _membership_at(path: str, field: str, text: str, role: Parts) -> Entry:
@@ -294,6 +344,10 @@ def _parse_privilege(object_type: str, text: str, count: int) -> str:
     privilege = bindings.normalize_privilege(text)
     if PRIVILEGE_SEPARATOR in f" {privilege} " or privilege.partition(" ")[0] in (MEMBER, "LEVEL"):
         raise InvalidName(f"{privilege} is not a single privilege; list each privilege, such as SELECT")
+    if privilege == OWNERSHIP:
+        raise InvalidName(
+            "OWNERSHIP cannot be granted as a privilege; use futureOwnership or a GrantOwnership resource"
+        )
     if reason := single_privilege_error(privilege, object_type, count):
         raise InvalidName(reason.replace("use onSchemaObject", "use a level or objects"))
     return privilege
@@ -361,13 +415,19 @@ def imported_spec(role: Parts, entries: Sequence[Entry]) -> dict[str, Any]:
     """Return the spec that has these entries."""
     lists: defaultdict[str, list[Any]] = defaultdict(list)
     members: defaultdict[str, list[str]] = defaultdict(list)
+    owned: defaultdict[Parts, list[str]] = defaultdict(list)
     for entry in entries:
-        if entry.type == "USER" and MEMBER in entry.privileges:
+        if entry.future_ownership:
+            owned[entry.parts].append(entry.type)
+        elif entry.type == "USER" and MEMBER in entry.privileges:
             members["users"].append(entry.parts[0])
         elif entry.type in ROLE_TYPES:
             (members["roles"] if MEMBER in entry.privileges else lists["memberOf"]).append(join_exact(entry.parts))
         else:
             lists[LIST_BY_TYPE.get(entry.type, "objects")].append(_imported_item(entry))
+    for container, types in owned.items():
+        field = "inSchema" if container[1:] else "inDatabase"
+        lists["futureOwnership"].append({field: spec_name(container), "types": sorted(types)})
     spec: dict[str, Any] = {"databaseRole" if role[1:] else "roleName": spec_name(role), **lists}
     return {**spec, "members": dict(members)} if members else spec
 
@@ -394,6 +454,7 @@ ROLE_ACCESS = GrantKind(
         PrinterColumn("GRANTS", ".status.showOutput.grants"),
     ),
     rules=(exactly_one("roleName", "roleRef", "databaseRole", "databaseRoleRef"),),
+    reservations=(Reservation(GRANT_OWNERSHIP.object_class, _reserved_ownership),),
     validate=_validate,
     warnings=_warnings,
 )

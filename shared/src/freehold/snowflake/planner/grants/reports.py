@@ -12,7 +12,7 @@ from freehold.base.identity import Identity, Name, digest, is_entry
 from freehold.base.text import format_names, pluralize
 from freehold.claims.model import Claim
 from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
-from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.grants.decision import Decision, Held, Step, find_absent
 from freehold.snowflake.planner.grants.instances import is_exact
@@ -246,6 +246,8 @@ def removal_note(decision: Decision, account: Account, gone: int, *, restorable:
         notes[0] += ", and needed no REVOKE"
     if unlisted:
         notes.append(f"REVOKE was sent for {format_held(unlisted)}, but SHOW GRANTS cannot confirm its effect")
+    if any(OWNERSHIP in each.privileges for each in decision.rule.selectors):
+        notes.append("The role still owns the objects that were created meanwhile. A GrantOwnership can transfer them")
     if restorable:
         notes.append("Its object was dropped with the grants. They are revoked if UNDROP restores it")
     elif dropped := [each for each in selection.trace.missing if each.name.parts[1:]]:

@@ -11,7 +11,7 @@ from freehold.base import sql
 from freehold.base.identity import Binding, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector, expand
-from freehold.snowflake.kinds.grants.access_grants import ROLE_TYPES, Grant, Grantee, container_part
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, ROLE_TYPES, Grant, Grantee, container_part
 from freehold.snowflake.planner.grants.decision import Action, Decision, Step
 from freehold.snowflake.planner.grants.listings import Account
 from freehold.snowflake.planner.grants.rule import parse_rule
@@ -66,9 +66,8 @@ def build_statements(
     whole = set(on_all.find_whole(ordered))
     for step in ordered:
         grant = step.grant
-        is_alone = (
-            step in splits.by_privilege or grant.is_membership or grant.is_inherited or step.grantee.type == "SHARE"
-        )
+        has_own_syntax = grant.is_membership or grant.is_inherited or grant.privilege == OWNERSHIP
+        is_alone = has_own_syntax or step in splits.by_privilege or step.grantee.type == "SHARE"
         target = Step(step.action, step.grantee, grant if is_alone else grant._replace(privilege=""))
         by_object[target, step in whole].append(step)
     statements = [_build(each, None, cascade=cascade) for each in by_object.values()]
@@ -179,7 +178,7 @@ def _build(steps: Sequence[Step], container: Parts | None, *, cascade: bool) -> 
         end = " WITH GRANT OPTION"
     elif not action.is_grant:
         verb, binding = action.value, bindings.to_revoke_syntax(binding)
-        if cascade and grantee.type in ROLE_TYPES and not grant.is_inherited:
+        if cascade and grantee.type in ROLE_TYPES and not grant.is_inherited and grant.privilege != OWNERSHIP:
             end = " CASCADE"
     privileges = "".join(f"{bindings.parse_grant(each).privilege}, " for each in others)
     text = sql.sql(

@@ -84,3 +84,14 @@
   spec: {databaseRole: D.R, objects: [{type: TABLE, name: D.S.T, level: Read}]}
   create:
     - GRANT SELECT ON TABLE "D"."S"."T" TO DATABASE ROLE "D"."R"
+
+- case: future ownership in a schema
+  spec: {roleName: R, futureOwnership: [{inSchema: D.S, types: [TABLE, FILE FORMAT]}]}
+  create:
+    - GRANT OWNERSHIP ON FUTURE FILE FORMATS IN SCHEMA "D"."S" TO ROLE "R"
+    - GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA "D"."S" TO ROLE "R"
+
+- case: future ownership in a database
+  spec: {roleName: R, futureOwnership: [{inDatabase: D, types: [SCHEMA]}]}
+  create:
+    - GRANT OWNERSHIP ON FUTURE SCHEMAS IN DATABASE "D" TO ROLE "R"

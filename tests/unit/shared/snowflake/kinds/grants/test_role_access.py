@@ -35,7 +35,7 @@ def on(object_type: str, name: str, *privileges: str) -> dict[str, Any]:
         ({"schemas": [{"name": "D.S"}]}, "exactly one of level and privileges"),
         ({"schemas": [{"name": "D.S", "privileges": ["SELECT"]}]}, "use a level or objects"),
         ({"objects": [{"type": "STAGE", "name": "D.S.X", "level": "Read"}]}, "type STAGE has no levels"),
-        (on("TABLE", "D.S.T", "OWNERSHIP"), "use a GrantOwnership resource"),
+        (on("TABLE", "D.S.T", "OWNERSHIP"), "use futureOwnership or a GrantOwnership"),
         (on("TABLE", "D.S.T", "ALL"), "not a single privilege"),
         (on("TABLE", "D.S.T", "SELECT AND INSERT"), "not a single privilege"),
         (on("USER", "A*", "MONITOR"), "does not support patterns"),

@@ -7,4 +7,4 @@ spec:
   name: CALENDAR_TOKEN
   apiAuthenticationRef: {name: calendar}
   oauthRefreshToken: {name: calendar-token, key: refresh-token}
-  oauthRefreshTokenExpiryTime: "2030-01-31 12:00"
+  oauthRefreshTokenExpiryTime: "2099-01-31 12:00"

@@ -136,7 +136,7 @@ def _traits(kind: Kind) -> set[tuple[str, object]]:
         "safe_clause": kind.drop.safe_clause,
         "needs_create_or_alter": kind.needs_create_or_alter,
         "created_on": kind.show.created_on,
-        "health": kind.health.is_checked,
+        "health": kind.health.affects_decision,
         "cost": any(each.property.cost for each in kind.fields),
         "digest": any(each.property.digest for each in kind.fields),
     }

@@ -13,7 +13,7 @@ from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.claims.model import CLAIM
-from freehold.kube.conditions import is_current
+from freehold.kube.conditions import is_applied
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
@@ -22,7 +22,6 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.plan.cluster import PlanApi
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.common.dependencies import holder_key
-from freehold_controllers.common.status import READY
 from freehold_controllers.snowflake.dry_run.reconciler import MAX_WAITS, DryRun, Outcome, time_to_skip
 from freehold_controllers.snowflake.managed.context import provider_ref
 
@@ -138,7 +137,7 @@ class Scheduler:
     async def _enqueue_unless_ready(self, key: Key) -> None:
         with suppress(Forbidden):
             dependency = await self._api.find(key)
-            if dependency and (dependency.deleting or not is_current(dependency, READY)):
+            if dependency and (dependency.deleting or not is_applied(dependency)):
                 self._queue.add(key)
 
     def _on_change(self, before: Object | None, after: Object | None) -> None:

@@ -14,7 +14,7 @@ from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
 from freehold.base.concurrency import run_concurrently
 from freehold.claims.model import CLAIM, Holder
-from freehold.kube.conditions import is_current
+from freehold.kube.conditions import is_applied, is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.object_scope import parse_bulk_transfer
@@ -31,7 +31,7 @@ from freehold_cli.plan.output import PlanAction, PlanEntry, Risk, Unknown
 from freehold_cli.plan.request import Manifests
 from freehold_cli.plan.setup.secrets import PlanSecrets
 from freehold_controllers.common.dependencies import holder_key
-from freehold_controllers.common.status import READY, SYNCED
+from freehold_controllers.common.status import SYNCED
 from freehold_controllers.snowflake.dry_run import assumed
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun, Outcome
 from freehold_controllers.snowflake.managed.context import provider_ref
@@ -78,7 +78,7 @@ class SnowflakePlan:
         changed, moved = set[Key](), set(removed)
         for key, manifest in manifests.items():
             stored = await self._api.find(key)
-            is_synced = stored is not None and is_current(stored, READY) and is_current(stored, SYNCED)
+            is_synced = stored is not None and is_applied(stored) and is_current(stored, SYNCED)
             if (
                 manifest != base.get(key)
                 or not (stored and is_synced)

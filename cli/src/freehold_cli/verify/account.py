@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
-from contextlib import aclosing, suppress
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import aclosing, contextmanager, suppress
 from dataclasses import dataclass
 
 from freehold.base.identity import Binding
@@ -76,6 +76,15 @@ class GuardedAccount:
         if is_read(statement):
             return await self.snowflake.query(self.login.settings, statement, _TAG)
         return (await self.snowflake.execute(self.login.settings, statement, _TAG)).rows
+
+    @contextmanager
+    def unrecorded(self) -> Iterator[None]:
+        """Keep the statements of the body from the listener, because they name objects outside the run."""
+        listener, self._listener = self._listener, lambda _sql, _result: None
+        try:
+            yield
+        finally:
+            self._listener = listener
 
     async def observe(self, kind: Kind, target: Target) -> Observation | None:
         """Return the SHOW row of an object or binding, or None if it is not listed."""

@@ -26,6 +26,7 @@ from freehold_cli.login.session import Login
 from freehold_cli.options import LoginOptions, VerifyOptions
 from freehold_cli.verify.account import GuardedAccount, PrefixedObject
 from freehold_cli.verify.lifecycle import STEPS, KindResult, Outcome
+from freehold_cli.verify.listings import time_listings
 from freehold_cli.verify.recording import Recorder
 from freehold_cli.verify.run import Report, Run
 from freehold_cli.verify.safety import Limits
@@ -115,6 +116,8 @@ async def _execute(plan: Run, account: GuardedAccount, cleanup_command: str) -> 
     async def execute() -> None:
         with show_progress() as progress:
             await plan.execute(account, progress)
+            if plan.report.complete:
+                plan.report.listings = await time_listings(account)
 
     work, loop = asyncio.create_task(execute()), asyncio.get_running_loop()
 
@@ -208,6 +211,7 @@ def _print_plan(plan: Run, account: GuardedAccount) -> None:
         *sorted(f"  {each.kind.target((each.spec['name'],))}" for each in in_account),
         f"  {pluralize(len(objects) - len(in_account), 'sample')} in that database, and the objects of the probes",
         *([f"  {pluralize(bindings, 'grant or attachment', 'grants and attachments')} among them"] if bindings else []),
+        "One probe briefly grants IMPORTED PRIVILEGES on the database SNOWFLAKE to one of these roles.",
         _COST,
     ]
     for line in lines:
@@ -223,6 +227,9 @@ def _print_report(report: Report, skipped: dict[str, str]) -> None:
             for each in report.probes
         ]
         _print_table(("PROBE", "ANSWER", "ASSUMED", "RESULT"), rows)
+    if report.listings:
+        timed = [(each.statement, each.result, f"{each.seconds:.1f}") for each in report.listings]
+        _print_table(("LISTING", "ROWS", "SECONDS"), timed)
     if reasons := sorted({each.detail for each in kinds if each.outcome is Outcome.SKIPPED}):
         names = [[each.kind for each in kinds if each.detail == why] for why in reasons]
         _print_table(("REASON", "SKIPPED"), [(why, ", ".join(each)) for why, each in zip(reasons, names, strict=True)])

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import asyncio
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from freehold.base import sql
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.composite_fields import ddl_body
+from freehold.snowflake.model.observation import Observation, Row
 from freehold_cli.verify.account import GuardedAccount
 from freehold_cli.verify.safety import is_read
 
@@ -22,15 +25,20 @@ class Probe:
 
     Attributes:
         statements: Run in order. `{x}` and `{y}` are unused names in the schema `{schema}` of `{database}`, and
-            `{like_x}` and `{like_y}` are the clauses of SHOW that select them. `{role}` is a role of the run.
+            `{like_x}` and `{like_y}` are the clauses of SHOW that select them. `{role}`, `{user}` and `{warehouse}` are
+            objects of the run.
         read: Returns the answer. If a statement fails, the answer is `error` and its number instead.
         assumed: The answer that Freehold depends on. None if it needs no particular one.
+        optional: The edition or the role may not allow the statements, so an error contradicts no assumption.
+        sessions: Number of sessions that send each statement at the same time.
     """
 
     question: str
     statements: tuple[str, ...]
     read: Callable[[Results], str] = lambda _results: "accepted"
     assumed: str | None = None
+    optional: bool = False
+    sessions: int = 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +87,26 @@ def _package_properties(results: Results) -> str:
     return ", ".join(str(row["property"]) for row in results[-1] if "numpy" in str(row["value"])) or "none"
 
 
+def _has_select(results: Results) -> str:
+    return _yes_or_no(any(row["privilege"] == "SELECT" for row in results[-1]))
+
+
+def _added_grants(results: Results) -> str:
+    before, after = (Counter(f"{row['privilege']} on {row['granted_on']}" for row in rows) for rows in results)
+    return ", ".join(f"{count} {grant}" for grant, count in sorted((after - before).items())) or "no rows"
+
+
+def _query_in_text(results: Results) -> str:
+    query = ddl_body("text")(Observation(results[-1][0]))
+    if not isinstance(query, str):
+        return "not recognized"
+    return "new" if query.lstrip().startswith("SELECT A, B ") else "old"
+
+
+_GRANT = "GRANT SELECT ON TABLE {x} TO ROLE {role}"
+_SWAP = ("CREATE TABLE {y} (A NUMBER)", "ALTER TABLE {x} SWAP WITH {y}")
+_UNDROP = ("DROP TABLE {x}", "UNDROP TABLE {x}")
+_DYNAMIC_TABLE = "DYNAMIC TABLE {x} TARGET_LAG = DOWNSTREAM WAREHOUSE = {warehouse} AS SELECT %s FROM {y}"
 _NOW = "SELECT CURRENT_TIMESTAMP() AS NOW"
 _TABLE, _SHOW_TABLE = "CREATE TABLE {x} (A NUMBER)", "SHOW TABLES {like_x}"
 _TAG_REFERENCES = "SELECT * FROM TABLE({database}.INFORMATION_SCHEMA.TAG_REFERENCES('{x}', '%s'))"
@@ -94,6 +122,16 @@ def _redefined(object_type: str, listing: str, definition: str) -> Probe:
     show = f"SHOW {listing} {{like_x}}"
     statements = (f"CREATE {first}", show, f"CREATE OR ALTER {second}", show)
     return Probe(f"created_on after CREATE OR ALTER {object_type}", statements, _created_on)
+
+
+def _set_on(policy: str) -> Probe:
+    statements = (
+        f"CREATE {policy} POLICY {{x}}",
+        f"ALTER USER {{user}} SET {policy} POLICY {{x}}",
+        f"SHOW {policy} POLICIES ON USER {{user}}",
+        f"ALTER USER {{user}} UNSET {policy} POLICY",
+    )
+    return Probe(f"set_on of a user's {policy.lower()} policy", statements, _column("set_on"), "USER", optional=True)
 
 
 PROBES = (
@@ -121,18 +159,18 @@ PROBES = (
     _table_after("DROP and CREATE", "new", "DROP TABLE {x}", _TABLE),
     _table_after("CREATE OR REPLACE", "new", "CREATE OR REPLACE TABLE {x} (A NUMBER)"),
     _table_after("CLONE, of the clone", "new", "CREATE TABLE {y} CLONE {x}", show="SHOW TABLES {like_y}"),
-    _table_after("SWAP, under the same name", "new", "CREATE TABLE {y} (A NUMBER)", "ALTER TABLE {x} SWAP WITH {y}"),
+    _table_after("SWAP, under the same name", "new", *_SWAP),
     _table_after("ALTER", "same", "ALTER TABLE {x} ADD COLUMN B NUMBER"),
     _table_after("RENAME", "same", "ALTER TABLE {x} RENAME TO {y}", show="SHOW TABLES {like_y}"),
     _table_after("CREATE OR ALTER TABLE", "same", "CREATE OR ALTER TABLE {x} (A NUMBER, B NUMBER)"),
-    _table_after("DROP and UNDROP", "same", "DROP TABLE {x}", "UNDROP TABLE {x}"),
+    _table_after("DROP and UNDROP", "same", *_UNDROP),
     _table_after("GRANT OWNERSHIP", "same", "GRANT OWNERSHIP ON TABLE {x} TO ROLE {role}"),
     _redefined("VIEW", "VIEWS", " AS SELECT %d AS A"),
     _redefined("FUNCTION", "USER FUNCTIONS", "() RETURNS NUMBER AS '%d'"),
     _redefined("PROCEDURE", "PROCEDURES", "() RETURNS NUMBER LANGUAGE SQL AS 'BEGIN RETURN %d; END'"),
     Probe(
         "created_on of a grant after a repeated GRANT",
-        (_TABLE, *("GRANT SELECT ON TABLE {x} TO ROLE {role}", "SHOW GRANTS ON TABLE {x}") * 2),
+        (_TABLE, *(_GRANT, "SHOW GRANTS ON TABLE {x}") * 2),
         _grant_created_on,
     ),
     # Log in with each method that you use, such as External OAuth. The session has no secondary roles either way.
@@ -199,13 +237,77 @@ PROBES = (
         Probe(f"SHOW {each} in a schema that has none", (f"SHOW {each} IN SCHEMA {{schema}}",), _count)
         for each in ("SERVICES", "MODELS", "NOTEBOOKS")
     ),
+    _table_after("SWAP, under the other name", "same", *_SWAP, show="SHOW TABLES {like_y}"),
+    Probe(
+        "Grants follow a table through SWAP", (_TABLE, _GRANT, *_SWAP, "SHOW GRANTS ON TABLE {y}"), _has_select, "yes"
+    ),
+    Probe("Grants return with UNDROP", (_TABLE, _GRANT, *_UNDROP, "SHOW GRANTS ON TABLE {x}"), _has_select, "yes"),
+    Probe(
+        "Future grants apply to a new object with COPY GRANTS",
+        (
+            "GRANT SELECT ON FUTURE VIEWS IN SCHEMA {schema} TO ROLE {role}",
+            "CREATE OR REPLACE VIEW {x} COPY GRANTS AS SELECT 1 AS A",
+            "SHOW GRANTS ON VIEW {x}",
+            "REVOKE SELECT ON FUTURE VIEWS IN SCHEMA {schema} FROM ROLE {role}",
+        ),
+        _has_select,
+    ),
+    Probe(
+        "Rows that IMPORTED PRIVILEGES on SNOWFLAKE adds",
+        (
+            "SHOW GRANTS TO ROLE {role}",
+            "GRANT IMPORTED PRIVILEGES ON DATABASE SNOWFLAKE TO ROLE {role}",
+            "SHOW GRANTS TO ROLE {role}",
+            "REVOKE IMPORTED PRIVILEGES ON DATABASE SNOWFLAKE FROM ROLE {role}",
+        ),
+        _added_grants,
+    ),
+    _set_on("PASSWORD"),
+    _set_on("SESSION"),
+    Probe(
+        "The loser of two concurrent CREATE VIEW",
+        ("CREATE VIEW {x} AS SELECT 1 AS A",),
+        assumed="error 002002",
+        sessions=2,
+    ),
+    Probe(
+        "Query in the text of a dynamic table after CREATE OR ALTER",
+        (
+            "CREATE TABLE {y} (A NUMBER, B NUMBER)",
+            f"CREATE {_DYNAMIC_TABLE % 'A'}",
+            f"CREATE OR ALTER {_DYNAMIC_TABLE % 'A, B'}",
+            "SHOW DYNAMIC TABLES {like_x}",
+        ),
+        _query_in_text,
+        "new",
+        optional=True,
+    ),
+    Probe(
+        "SHOW TABLES has the clustering key of an Iceberg table",
+        (
+            (
+                "CREATE ICEBERG TABLE {x} (A INT) CLUSTER BY (A) "
+                "EXTERNAL_VOLUME = 'SNOWFLAKE_MANAGED' CATALOG = 'SNOWFLAKE'"
+            ),
+            _SHOW_TABLE,
+        ),
+        lambda results: _yes_or_no(any(row["cluster_by"] for row in results[0])),
+        "yes",
+        optional=True,
+    ),
 )
 
 
-async def run_probe(account: GuardedAccount, probe: Probe, schema: tuple[str, ...], role: str) -> ProbeResult:
-    """Run a probe in a schema of the run. Raises Refused if a statement exceeds the limits."""
+async def run_probe(
+    account: GuardedAccount, probe: Probe, schema: tuple[str, ...], names: Mapping[str, str]
+) -> ProbeResult:
+    """Run a probe in a schema of the run. Raises Refused if a statement exceeds the limits.
+
+    `names` has the exact names for `role`, `user` and `warehouse`.
+    """
     number = PROBES.index(probe) + 1
-    values = {"database": sql.identifier(schema[0]), "schema": sql.identifier(*schema), "role": sql.identifier(role)}
+    values = {"database": sql.identifier(schema[0]), "schema": sql.identifier(*schema)}
+    values |= {key: sql.identifier(name) for key, name in names.items()}
     for letter in "xy":
         name = f"PROBE{number}{letter.upper()}"
         values[letter] = sql.identifier(*schema, name)
@@ -215,11 +317,25 @@ async def run_probe(account: GuardedAccount, probe: Probe, schema: tuple[str, ..
     results = []
     try:
         for template in probe.statements:
-            rows = await account.execute(statement := sql.sql(template, **values))
+            rows = await _send(account, statement := sql.sql(template, **values), probe.sessions)
             results += [rows] if is_read(statement) else []
     except SnowflakeError as error:
-        return ProbeResult(probe.question, f"error {error.number or 0:06}", probe.assumed, error.message)
+        assumed = None if probe.optional else probe.assumed
+        return ProbeResult(probe.question, f"error {error.number or 0:06}", assumed, error.message)
     try:
         return ProbeResult(probe.question, probe.read(results), probe.assumed)
     except (LookupError, ValueError) as error:
         return ProbeResult(probe.question, "unexpected rows", probe.assumed, f"{type(error).__name__}: {error}")
+
+
+async def _send(account: GuardedAccount, statement: sql.Sql, sessions: int) -> tuple[Row, ...]:
+    """Send a statement in each session. Raise the first error only after all have ended."""
+    if sessions > 1:
+        # Open the sessions first, or a login would delay one of the statements.
+        await asyncio.gather(*(account.execute(sql.keywords(_NOW)) for _ in range(sessions)))
+    rows: tuple[Row, ...] = ()
+    for result in await asyncio.gather(*(account.execute(statement) for _ in range(sessions)), return_exceptions=True):
+        if isinstance(result, BaseException):
+            raise result
+        rows = result
+    return rows

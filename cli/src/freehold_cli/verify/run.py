@@ -9,6 +9,7 @@ from freehold.snowflake.planner.role_script import required_account_privileges
 from freehold_cli.importers.reader import Progress
 from freehold_cli.verify.account import GuardedAccount
 from freehold_cli.verify.lifecycle import KindResult, Lifecycles, Outcome
+from freehold_cli.verify.listings import TimedListing
 from freehold_cli.verify.probes import PROBES, ProbeResult, run_probe
 from freehold_cli.verify.safety import Limits
 from freehold_cli.verify.samples import Manifest, Samples
@@ -31,6 +32,7 @@ class Report:
 
     kinds: list[KindResult] = field(default_factory=list)
     probes: list[ProbeResult] = field(default_factory=list)
+    listings: list[TimedListing] = field(default_factory=list)
     errors: list[str] = field(default_factory=list)
     complete: bool = False
 
@@ -52,7 +54,7 @@ class Run:
         self._samples = samples = Samples(limits)
         self._verified = {samples[each].key for each in kinds}
         self.manifests: list[Manifest] = samples.with_prerequisites(
-            *(samples[each] for each in (*_ALWAYS_CREATED, *sorted(kinds)))
+            *(samples[each] for each in (*_ALWAYS_CREATED, *sorted(kinds), "User"))
         )
         self.secrets: Mapping[str, Mapping[str, str]] = samples.generate_secrets()
         self.report = Report()
@@ -83,9 +85,13 @@ class Run:
         if problem := await lifecycles.provide(needed):
             report.errors.append(f"no probe has run: {problem}")
             return
+        # Without the user, only its own probes end with an error.
+        await lifecycles.provide(samples.with_prerequisites(samples["User"]))
+        kinds = {"role": "AccountRole", "user": "User", "warehouse": "Warehouse"}
+        names = {key: samples[kind].spec["name"] for key, kind in kinds.items()}
         schema = samples["Database"].spec["name"], "PUBLIC"
         progress.add(_PROBES_STEP, len(PROBES))
         for probe in PROBES:
-            report.probes.append(await run_probe(account, probe, schema, samples["AccountRole"].spec["name"]))
+            report.probes.append(await run_probe(account, probe, schema, names))
             progress.advance(_PROBES_STEP)
         report.complete = True

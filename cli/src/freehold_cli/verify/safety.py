@@ -38,6 +38,8 @@ _GRANT_OPTIONS = "(?: WITH GRANT OPTION| (?:COPY|REVOKE) CURRENT GRANTS| RESTRIC
 _WRITE = re.compile(
     rf"(?:{_CREATE}|ALTER|DROP|UNDROP) {_OBJECT}(?: .*)?"
     rf"|(?:GRANT|REVOKE) (?:{_PRIVILEGES})?{_OBJECT}(?: \([A-Z0-9_, ]*\))? (?:TO|FROM) {_OBJECT}{_GRANT_OPTIONS}"
+    # This grant ends with the role of the run, which no other role or user can receive.
+    r"|(?:GRANT|REVOKE) IMPORTED PRIVILEGES ON DATABASE SNOWFLAKE (?:TO|FROM) ROLE own"
     r"|USE WAREHOUSE own|USE SECONDARY ROLES NONE"
 )
 _CREATE_IN_ACCOUNT = re.compile(f"{_CREATE} {_OBJECTS[0]}")

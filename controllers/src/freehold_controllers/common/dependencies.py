@@ -18,7 +18,7 @@ from freehold.api.annotations import (
 )
 from freehold.base.clock import monotonic
 from freehold.claims.model import CLAIM
-from freehold.kube.conditions import get_conditions, is_current
+from freehold.kube.conditions import get_conditions, is_applied
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest
@@ -101,7 +101,7 @@ class DependencyTracker:
             self._namespace_watchers.pop(before.name, None)
         if before is None or after is None or not after.namespace:
             return ()
-        if not is_current(after, "Ready") or is_current(before, "Ready"):
+        if not is_applied(after) or is_applied(before):
             return ()
         self._last_ready[after.namespace] = monotonic()
         return [(key, Priority.RETRY) for key in self._namespace_watchers.pop(after.namespace, ())]
@@ -137,4 +137,4 @@ def relevant_state(dependency: Object | None) -> object:
     ready = [(each.status, each.observed_generation) for each in get_conditions(dependency) if each.type == "Ready"]
     verified = [status.get(each) for each in ("account", "secretResourceVersion", "role", "privilegedRoles")]
     requests = [dependency.annotations.get(each) for each in _DEPENDENT_ANNOTATIONS]
-    return dependency.uid, dependency.deleting, dependency.generation, requests, ready, verified
+    return dependency.uid, dependency.deleting, dependency.generation, requests, ready, is_applied(dependency), verified

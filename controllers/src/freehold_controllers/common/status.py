@@ -48,6 +48,8 @@ MATCHES_SKIPPED = "MatchesSkipped"
 """True on a grant resource with a pattern that matches objects on which it may not grant."""
 EXCEPTION_UNMATCHED = "ExceptionUnmatched"
 """True on a RoleAccess with a name in `except` that matches no object, and so leaves nothing out."""
+UNOBSERVABLE = "Unobservable"
+"""True on a resource with a field whose value was readable and no longer is."""
 RENAMED = "Renamed"
 """True on a grant resource whose grantee or exactly named object now has another name."""
 CIRCUIT_OPEN = "CircuitOpen"
@@ -63,6 +65,7 @@ NOTICES = frozenset(
         ACCESS_IGNORED,
         UNDECLARED_GRANTS,
         RENAMED,
+        UNOBSERVABLE,
         FUTURE_GRANTS_SKIPPED,
         MATCHES_SKIPPED,
         EXCEPTION_UNMATCHED,
@@ -113,13 +116,16 @@ class StatusWriter(Generic[S]):
         """The status as last read or written."""
         return parse_status(self._model, self.resource)
 
-    async def report_ready(self, message: str, drift: str = "", **fields: object) -> None:
-        """Set Ready and Synced to True. `drift` describes uncorrected drift, if there is any."""
+    async def report_ready(self, message: str, drift: str = "", stopped: str = "", /, **fields: object) -> None:
+        """Set Synced to True, and Ready unless `stopped` has a message. `drift` describes any uncorrected drift."""
         updates = {
             READY: ConditionUpdate("True", Reason.AVAILABLE, message),
             SYNCED: ConditionUpdate("True", Reason.RECONCILE_SUCCESS, message),
             **self.warning_condition(DRIFT_DETECTED, Reason.DRIFT_DETECTED, drift),
+            **self.warning_condition(STALLED, Reason.STOPPED, stopped),
         }
+        if stopped:
+            updates[READY] = ConditionUpdate("False", Reason.STOPPED, stopped)
         await self.write_conditions(updates, **fields)
 
     async def report_blocked(self, blocked: Blocked, drift: str = "", **fields: object) -> None:
@@ -198,9 +204,9 @@ def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
 
 
 def stays_ready(blocked: Blocked, resource: Object) -> bool:
-    """Return True if a Ready resource remains Ready, because the failure reveals nothing about its object."""
+    """Return True if a Ready or stopped resource remains so, because the failure reveals nothing about its object."""
     ready = next((each for each in get_conditions(resource) if each.type == READY), None)
-    if ready is None or ready.status != "True":
+    if ready is None or (ready.status != "True" and ready.reason != Reason.STOPPED):
         return False
     # After an outage, Ready is valid only for the same generation. Pausing changes the generation but requests no
     # change to the object.
@@ -217,9 +223,15 @@ def is_stalled(blocked: Blocked) -> bool:
 
 def is_healthy(resource: Object) -> bool:
     """Return True if the resource is Ready and Synced and no condition, except for notices, reports a problem."""
-    checked = [each for each in get_conditions(resource) if each.type not in NOTICES]
+    return is_settled(resource) and all(each.reason != Reason.STOPPED for each in get_conditions(resource))
+
+
+def is_settled(resource: Object) -> bool:
+    """Like `is_healthy`, but the object may have stopped, which another reconcile would not change."""
+    conditions = get_conditions(resource)
+    checked = [each for each in conditions if each.type not in NOTICES and each.reason != Reason.STOPPED]
     healthy = all(each.status == ("False" if each.type in _ABNORMAL_TRUE else "True") for each in checked)
-    return healthy and {READY, SYNCED} <= {each.type for each in checked}
+    return healthy and {READY, SYNCED} <= {each.type for each in conditions}
 
 
 def merge_conditions(

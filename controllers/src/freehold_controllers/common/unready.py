@@ -7,9 +7,8 @@ from collections.abc import Mapping
 from collections.abc import Set as AbstractSet
 
 from freehold.api.annotations import FINALIZER
-from freehold.kube.conditions import is_current
+from freehold.kube.conditions import is_applied
 from freehold.kube.objects import Key, Object
-from freehold_controllers.common.status import READY
 
 
 class UnreadyIndex:
@@ -26,7 +25,7 @@ class UnreadyIndex:
             self._remove_terminating(resource.key)
         if after is not None and after.deleting and FINALIZER in after.finalizers:
             self._add_terminating(after.key, after.spec.get("useRole"))
-        if after is not None and not after.deleting and not is_current(after, READY):
+        if after is not None and not after.deleting and not is_applied(after):
             self._keys[after.kind, after.namespace].add(after.key)
         elif (resource := after or before) and (keys := self._keys.get((resource.kind, resource.namespace))):
             keys.discard(resource.key)

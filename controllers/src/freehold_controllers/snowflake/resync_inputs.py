@@ -19,7 +19,7 @@ from freehold.snowflake.model.spec import ReconcileInputs
 from freehold.snowflake.planner.hashes import state_hash
 from freehold.snowflake.registry.markers import RegistryState
 from freehold_controllers.common.dependencies import relevant_state
-from freehold_controllers.common.status import is_healthy
+from freehold_controllers.common.status import is_settled
 from freehold_controllers.runtime.watches import user_inputs
 
 STATUS_FIELD = "inputs"
@@ -110,7 +110,7 @@ class Settled:
 
     def record(self, resource: Object, status: Mapping[str, Any]) -> ReconcileInputs | None:
         """Return the record for a new status, or None if that status reports a problem."""
-        if not is_healthy(Object({"status": status})):
+        if not is_settled(Object({"status": status})):
             return None
         return ReconcileInputs(
             hash=self.inputs.hash(resource, status),

@@ -144,6 +144,12 @@ class Reason(StrEnum):
     UNUSABLE = "Unusable"
     """The object matches the spec but cannot be used, such as a stale stream. Remedy: Fix the cause, or recreate the
     object as the message describes."""
+    STOPPED = "Stopped"
+    """The object has stopped by itself, such as a stalled pipe or a task that was suspended after failed runs. Remedy:
+    Fix the cause in the message. If the object should not run, suspend or disable it in the spec."""
+    VALUE_UNREADABLE = "ValueUnreadable"
+    """Snowflake no longer returns a managed value in a recognized form, so drift in it is not detected. Remedy: Check
+    the value in Snowflake, and the privileges of the role."""
     PROTECTION_UNVERIFIED = "ProtectionUnverified"
     """A policy or tag was attached, but Freehold can no longer confirm or restore it, for example on a replaced table.
     Remedy: Check whether the object is exposed, and fix the cause in the `Synced` condition."""

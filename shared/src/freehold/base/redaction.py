@@ -18,6 +18,11 @@ _QUOTE_START = re.compile(r"['\"`](?=\S)")
 """A quote character directly followed by text, which may be the start of a quotation."""
 _STRING = re.compile(r"'.[^']*'|\".[^\"]*\"|`.[^`]*`", re.DOTALL)
 _WORD = re.compile(r"[^\s'\"]+")
+_ORDINARY_WORD = re.compile(r"(?:[A-Za-z][a-z]{1,13}|[A-Z]{2,14})[.,:;]?")
+_FIXED_SENTENCES = re.compile(
+    "(New password rejected by current password policy|Incorrect username or password was specified)"
+)
+"""Snowflake's sentences about passwords. They quote nothing, and a mask in a known sentence reveals the masked word."""
 _PEM_LINE_LENGTH = 64
 _MIN_FRAGMENT_LENGTH = 4
 """Shortest fragment of a secret that is considered revealing."""
@@ -48,9 +53,10 @@ def collect_secrets(obj: object) -> Iterator[str]:
 
 def redact_secrets(message: str, secrets: Collection[str]) -> str:
     """Mask every complete occurrence of a secret. `secrets` lists all their forms, none of which may be empty."""
-    for each in sorted(secrets, key=len, reverse=True):
-        message = message.replace(each, _MASK)
-    return message
+    pieces = _FIXED_SENTENCES.split(message)
+    for secret in sorted(secrets, key=len, reverse=True):
+        pieces[::2] = [each.replace(secret, _MASK) for each in pieces[::2]]
+    return "".join(pieces)
 
 
 def redact_quoted_sources(message: str, sources: Collection[str]) -> str:
@@ -85,14 +91,29 @@ def _quoted_length(quoted: str, sources: Collection[str]) -> int:
 
 
 def redact_secret_fragments(message: str, secrets: Collection[str]) -> str:
-    """Mask the secrets in a message, and also every word that is part of a secret.
+    """Mask the secrets in a message, and the parts of them that it quotes, for a server that truncates its input.
 
-    Use this only for servers that quote their input truncated. Elsewhere, masking an ordinary word would reveal that
-    the secret contains it.
+    An ordinary word of the message stays, because masking it would reveal that the secret contains it.
     """
 
     def mask(word: re.Match[str]) -> str:
-        part = word[0].strip(".,:;")
-        return _MASK if len(part) >= _MIN_FRAGMENT_LENGTH and any(part in each for each in secrets) else word[0]
+        part = word[0].strip(".,:;[]()`")
+        if len(part) < _MIN_FRAGMENT_LENGTH or not any(part in each for each in secrets):
+            return word[0]
+        if _ORDINARY_WORD.fullmatch(word[0]) and not _is_quoted(word, secrets):
+            return word[0]
+        return _MASK
 
-    return _WORD.sub(mask, redact_secrets(message, secrets))
+    pieces = _FIXED_SENTENCES.split(redact_secrets(message, secrets))
+    pieces[::2] = [_WORD.sub(mask, each) for each in pieces[::2]]
+    return "".join(pieces)
+
+
+def _is_quoted(word: re.Match[str], secrets: Collection[str]) -> bool:
+    """Return True if a word is next to a quote character, or if a secret also has the text on one side of it."""
+    before = word.string[max(word.start() - _MIN_FRAGMENT_LENGTH, 0) : word.start()]
+    after = word.string[word.end() : word.end() + _MIN_FRAGMENT_LENGTH]
+    if before.endswith(("'", '"')) or after.startswith(("'", '"')):
+        return True
+    phrases = {re.split("['\"[]", before)[-1] + word[0], word[0] + re.split("['\".]", after)[0]}
+    return any(phrase in secret for phrase in phrases if phrase.strip() != word[0] for secret in secrets)

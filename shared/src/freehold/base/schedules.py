@@ -13,7 +13,14 @@ _INTERVAL = re.compile(r"\+?(?P<number>[0-9]+)\s(?P<unit>HOURS?|H|MINUTES?|M|SEC
 _CRON = re.compile(
     r"USING\s+CRON\s+(?P<fields>(?:\S+\s+){5})(?P<zone>[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*)\s*", re.IGNORECASE
 )
-_SECONDS_PER_UNIT = {"H": 3600, "M": 60, "S": 1}
+_DURATION_WORD = re.compile(r"[0-9]{1,12}|[^0-9\s,]+")
+_UNIT_SECONDS = {
+    **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), 1),
+    **dict.fromkeys(("m", "min", "mins", "minute", "minutes"), 60),
+    **dict.fromkeys(("h", "hr", "hrs", "hour", "hours"), 3600),
+    **dict.fromkeys(("d", "day", "days"), 86_400),
+    **dict.fromkeys(("w", "week", "weeks"), 7 * 86_400),
+}
 
 MIN_INTERVAL_SECONDS, MAX_INTERVAL_SECONDS = 10, 8 * 86_400
 """Inclusive bounds of an interval."""
@@ -99,6 +106,24 @@ def parse_schedule(text: str) -> Interval | Cron:
     )
 
 
+def parse_duration(text: str) -> int | None:
+    """Return the seconds of a duration that Snowflake prints, such as `1 minute, 30 seconds`, or None."""
+    words = _DURATION_WORD.findall(text.lower().replace(" and ", " "))
+    if not words or len(words) % 2:
+        return None
+    seconds = 0
+    for count, unit in zip(words[::2], words[1::2], strict=True):
+        if not count.isdecimal() or unit not in _UNIT_SECONDS:
+            return None
+        seconds += int(count) * _UNIT_SECONDS[unit]
+    return seconds
+
+
+def format_duration(seconds: int) -> str:
+    """Return a duration in one unit, which is the only form that statements accept."""
+    return f"{seconds} seconds" if seconds % 60 else f"{seconds // 60} minutes"
+
+
 def validate_cron(text: str) -> None:
     """Raise InvalidSchedule unless `text` is a standard five-field cron expression, without "last of the month"."""
     fields = text.upper().split()
@@ -109,7 +134,7 @@ def validate_cron(text: str) -> None:
 
 
 def _parse_interval(match: re.Match[str], text: str) -> Interval:
-    seconds = int(match["number"][:12]) * _SECONDS_PER_UNIT[match["unit"][0].upper()]
+    seconds = int(match["number"][:12]) * _UNIT_SECONDS[match["unit"][0].casefold()]
     if not MIN_INTERVAL_SECONDS <= seconds <= MAX_INTERVAL_SECONDS:
         raise InvalidSchedule(
             f"interval {text!r} must be between {MIN_INTERVAL_SECONDS} seconds and {MAX_INTERVAL_SECONDS // 3600} hours"

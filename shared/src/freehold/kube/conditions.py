@@ -9,6 +9,7 @@ from typing import Literal
 from pydantic import ValidationError
 
 from freehold.api.common import Condition
+from freehold.api.reasons import Reason
 from freehold.base.text import truncate_middle
 from freehold.kube.objects import Object
 
@@ -61,6 +62,14 @@ def is_current(resource: Object, type_: str) -> bool:
         (each.type, each.status, each.observed_generation) == (type_, "True", resource.generation)
         for each in get_conditions(resource)
     )
+
+
+def is_applied(resource: Object) -> bool:
+    """Return True if others can depend on a resource: it is Ready, or would be if its object had not stopped."""
+    for each in get_conditions(resource):
+        if each.type == "Ready" and each.observed_generation == resource.generation:
+            return each.status == "True" or each.reason == Reason.STOPPED
+    return False
 
 
 def build_condition(

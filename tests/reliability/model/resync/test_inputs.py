@@ -412,8 +412,10 @@ async def column_problems(rig: ReconcilerRig, key: Key) -> list[str]:
     kind, columns, problems = KINDS[key.kind], set[str](), set[str]()
 
     def replace_cells(replacements: Mapping[str, Callable[[object], object]]) -> None:
-        def rewrite_rows(_text: str, rows: Sequence[Row]) -> Iterable[Row]:
-            columns.update(*rows)
+        def rewrite_rows(text: str, rows: Sequence[Row]) -> Iterable[Row]:
+            # The status of a pipe is not a part of its row. See test_health.py.
+            if "SYSTEM$PIPE_STATUS" not in text:
+                columns.update(*rows)
             return [{**row, **{k: new(row[k]) for k, new in replacements.items() if k in row}} for row in rows]
 
         rig.rewrite_rows = rewrite_rows

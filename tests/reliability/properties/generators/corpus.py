@@ -66,7 +66,7 @@ class Corpus:
                 else ()
             )
             candidates = [*(each for each in from_specs if isinstance(each, str)), *generic]
-            self._known[node.path] = tuple(each for each in dict.fromkeys(candidates) if _is_valid(node, each))
+            self._known[node.path] = tuple(each for each in dict.fromkeys(candidates) if is_valid(node, each))
         return self._known[node.path]
 
     def maps(self, node: SchemaNode) -> tuple[Mapping[str, Any], ...]:
@@ -74,7 +74,7 @@ class Corpus:
         return tuple(each for each in _known_values(self._kind).get(node.path, ()) if isinstance(each, Mapping))
 
 
-def _is_valid(node: SchemaNode, text: str) -> bool:
+def is_valid(node: SchemaNode, text: str) -> bool:
     schema = node.schema
     if not schema.get("minLength", 0) <= len(text) <= schema.get("maxLength", len(text)):
         return False

@@ -22,7 +22,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.validation import validate_spec
-from tests.reliability.properties.generators.corpus import Corpus
+from tests.reliability.properties.generators.corpus import Corpus, is_valid
 from tests.reliability.properties.generators.hostile_strings import MAX_NAME_LENGTH, hostile_string
 from tests.reliability.properties.generators.schemas import CelRule, SchemaNode, spec_node
 
@@ -212,7 +212,7 @@ class SpecGenerator:
     def _value(self, node: SchemaNode) -> Any:
         schema, rng = node.schema, self._rng
         if "enum" in schema:
-            return rng.choice(schema["enum"])
+            return rng.choice([each for each in schema["enum"] if not node.check or is_valid(node, each)])
         match schema.get("type"):
             case "object" if node.fields:
                 return self._object(node)

@@ -18,6 +18,7 @@ from freehold.snowflake.model.observation import Row
 from freehold_cli.importers.reader import Progress
 from freehold_cli.verify import lifecycle
 from freehold_cli.verify.account import GuardedAccount
+from freehold_cli.verify.listings import time_listings
 from freehold_cli.verify.run import Report, Run
 from freehold_cli.verify.safety import Limits, Refused
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS, DirectConnection
@@ -179,3 +180,38 @@ async def test_refused_statement_is_not_sent() -> None:
         with pytest.raises(Refused):
             await GuardedAccount(reader, LIMITS).execute(sql.keywords('CREATE DATABASE "SALES"'))
     assert connection.sent == []
+
+
+@pytest.mark.slow
+async def test_probes_notice_other_answers_about_policies_tables_and_grants() -> None:
+    def differ(sent: list[str], row: Row) -> Row:
+        others = {"set_on": "", "cluster_by": "", "text": "CREATE DYNAMIC TABLE X AS SELECT A FROM Y"}
+        if any(" SWAP " in each or "UNDROP" in each for each in sent[-2:]):
+            others["privilege"] = "OWNERSHIP"
+        return {key: others.get(key, value) for key, value in row.items()}
+
+    report = await verify("Schema", differ)
+    assert [each.question for each in report.probes if each.failed] == [
+        "Grants follow a table through SWAP",
+        "Grants return with UNDROP",
+        "set_on of a user's password policy",
+        "set_on of a user's session policy",
+        "Query in the text of a dynamic table after CREATE OR ALTER",
+        "SHOW TABLES has the clustering key of an Iceberg table",
+    ]
+
+
+async def test_largest_listings_are_timed_and_not_recorded() -> None:
+    connection = DirectConnection(new_engine(ACCOUNT_FACTS))
+    for each in (
+        "DATABASE A",
+        "DATABASE B",
+        *(f"TABLE {name} (C INT)" for name in ("A.PUBLIC.T", "B.PUBLIC.T", "B.PUBLIC.U")),
+    ):
+        await connection.execute(sql.keywords(f"CREATE {each}"))
+    async with reader_on(connection, ACCOUNT_FACTS) as reader:
+        timed = await time_listings(GuardedAccount(reader, LIMITS, lambda statement, _: pytest.fail(statement.text)))
+    results = {each.statement: each.result for each in timed}
+    assert results['SHOW COLUMNS IN SCHEMA "B"."PUBLIC"'] == "2"
+    assert 'SHOW GRANTS TO ROLE "R"' in results
+    assert all(map(str.isdigit, results.values()))

@@ -103,3 +103,24 @@ def test_reprs_and_validation_errors_omit_secret_values() -> None:
     assert repr(UserSpec(name="U", password="canary")) == "UserSpec(name='U')"
     assert repr(secret) == "Object(Secret team/login)"
     assert "canary" not in str(caught.value)
+
+
+@pytest.mark.parametrize("secret", ["First password 1", "New password 1", "password", "my policy is current"])
+def test_rejection_of_a_password_does_not_depend_on_the_password(secret: str) -> None:
+    message = "New password rejected by current password policy. Reason: 'PRIOR_USE'"
+    assert sql.literal(secret, secret=True).redact(message) == message
+
+
+@pytest.mark.parametrize(
+    ("message", "expected"),
+    [
+        ("Insufficient privileges to operate on user", "Insufficient privileges to operate on user"),
+        ("unexpected 'operate'", "unexpected '***'"),
+        ("invalid value [operate]", "invalid value ***"),
+        ("invalid value users operate fine", "invalid value *** *** ***"),
+        ("invalid value users...", "invalid value ***"),
+        ("invalid value mach1ne", "invalid value ***"),
+    ],
+)
+def test_ordinary_word_of_a_secret_is_masked_only_where_it_is_quoted(message: str, expected: str) -> None:
+    assert sql.literal("users operate fine mach1nes", secret=True).redact(message) == expected

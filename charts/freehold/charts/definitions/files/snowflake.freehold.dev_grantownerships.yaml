@@ -329,7 +329,7 @@ spec:
                   an edit must resolve to the same object.
                 properties:
                   objectTypePlural:
-                    description: Type of the objects, in plural form, such as TABLES.
+                    description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                     enum:
                     - AGENTS
                     - ALERTS
@@ -426,7 +426,7 @@ spec:
                   are transferred at the next resync. Once the object exists, an edit must resolve to the same object.
                 properties:
                   objectTypePlural:
-                    description: Type of the objects, in plural form, such as TABLES.
+                    description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                     enum:
                     - AGENTS
                     - AGGREGATION POLICIES

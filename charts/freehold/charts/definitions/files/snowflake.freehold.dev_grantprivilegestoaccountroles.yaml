@@ -504,7 +504,7 @@ spec:
                       it is revoked from every object, whoever granted it, unless another rule keeps it.
                     properties:
                       objectTypePlural:
-                        description: Type of the objects, in plural form, such as TABLES.
+                        description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                         enum:
                         - AGENTS
                         - AGGREGATION POLICIES
@@ -618,7 +618,7 @@ spec:
                       that were created after the future grant, unless another rule keeps them.
                     properties:
                       objectTypePlural:
-                        description: Type of the objects, in plural form, such as TABLES.
+                        description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                         enum:
                         - AGENTS
                         - ALERTS
@@ -725,7 +725,7 @@ spec:
                       ENABLED on the account.
                     properties:
                       objectTypePlural:
-                        description: Type of the objects, in plural form, such as TABLES.
+                        description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                         enum:
                         - AGENTS
                         - ALERTS

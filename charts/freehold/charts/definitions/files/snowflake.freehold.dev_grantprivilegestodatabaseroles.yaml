@@ -443,7 +443,7 @@ spec:
                       it is revoked from every object, whoever granted it, unless another rule keeps it.
                     properties:
                       objectTypePlural:
-                        description: Type of the objects, in plural form, such as TABLES.
+                        description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                         enum:
                         - AGENTS
                         - AGGREGATION POLICIES
@@ -557,7 +557,7 @@ spec:
                       that were created after the future grant, unless another rule keeps them.
                     properties:
                       objectTypePlural:
-                        description: Type of the objects, in plural form, such as TABLES.
+                        description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                         enum:
                         - AGENTS
                         - ALERTS
@@ -664,7 +664,7 @@ spec:
                       ENABLED on the account.
                     properties:
                       objectTypePlural:
-                        description: Type of the objects, in plural form, such as TABLES.
+                        description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.
                         enum:
                         - AGENTS
                         - ALERTS

@@ -314,8 +314,8 @@ spec:
                       type: string
                     type:
                       description: Iceberg or Snowflake data type, such as INT (32 bits), LONG, DOUBLE, STRING or ARRAY(STRING).
-                        An integer or a decimal can be widened later. Snowflake reports FLOAT and DOUBLE alike, so a change
-                        between them has no effect.
+                        An integer or a decimal can be widened later, and an OBJECT can get more keys. Snowflake reports FLOAT
+                        and DOUBLE alike, so a change between them has no effect.
                       maxLength: 16384
                       minLength: 1
                       type: string

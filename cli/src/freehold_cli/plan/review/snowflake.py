@@ -13,11 +13,10 @@ from typing import Any
 
 import orjson
 
-from freehold.base.schedules import Interval, parse_schedule
+from freehold.base.schedules import Interval, parse_duration, parse_schedule
 from freehold.snowflake.client.effects import Altered, Created, Dropped, Effect
 from freehold.snowflake.kinds.common import sizes
 from freehold.snowflake.kinds.security.account_parameter import ACCOUNT_PARAMETER
-from freehold.snowflake.model.codecs import parse_lag
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import UNKNOWN
 from freehold.snowflake.model.property import Property
@@ -63,7 +62,7 @@ def _credit_ratio(old: Any, new: Any) -> str:
 
 
 def _refresh_rate(lag: Any) -> float:
-    seconds = parse_lag(lag) if lag else None
+    seconds = parse_duration(lag) if lag else None
     return 1 / seconds if isinstance(seconds, int) else -inf
 
 

@@ -16,6 +16,7 @@ from pydantic import ValidationError
 
 from freehold.api.reasons import Reason
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
+from freehold.kube.conditions import is_applied
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
@@ -102,7 +103,7 @@ class FieldExportReconciler(CustomReconciler):
             message = f"{source} not found. Create it, or create a FieldExport for another resource."
             raise _not_ready_error(message, missing=True)
         ready = prepare.current_ready_condition(obj)
-        if ready is None or ready.status != "True":
+        if not is_applied(obj):
             raise _not_ready_error(
                 f"{source} is not ready{f': {ready.reason}' if ready else ''}. Any previously exported value is kept."
             )

@@ -28,7 +28,7 @@ from freehold.catalog.resolve import requester_of
 from freehold.claims.model import CLAIM, ClaimSpec, Holder, new_claim
 from freehold.claims.store import ClaimLister
 from freehold.claims.succession import Requester
-from freehold.kube.conditions import is_current
+from freehold.kube.conditions import is_applied, is_current
 from freehold.kube.getter import ResourceGetter, live_getter
 from freehold.kube.informer import Reflector
 from freehold.kube.objects import Key, Object
@@ -48,7 +48,7 @@ from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
-from freehold_controllers.common.status import READY, REFERENCES_RESOLVED, SYNCED, parse_status
+from freehold_controllers.common.status import REFERENCES_RESOLVED, SYNCED, parse_status
 from freehold_controllers.common.unready import UnreadyIndex
 from freehold_controllers.snowflake.current_claims import CachedClaimLister, CurrentClaims
 from freehold_controllers.snowflake.managed.connector import Connector, VerifiedLogin
@@ -306,7 +306,7 @@ class Dependencies(CommonDependencies):
         if other.namespace == managed.object.namespace:
             return True
         held = self.claim_index.holders.get(Holder.of(KINDS[other.kind].resource.path, other).key, {})
-        return any(held.values()) and is_current(other, READY) and is_current(other, SYNCED)
+        return any(held.values()) and is_applied(other) and is_current(other, SYNCED)
 
     @property
     def current_claims(self) -> CurrentClaims:

@@ -217,7 +217,7 @@ async def record_created(
         now=now,
     )
     health = client.kind.health
-    if await _run_post_create_steps(client, handle, spec) or (health.is_checked and not health.probe):
+    if await _run_post_create_steps(client, handle, spec) or (health.affects_decision and not health.probe):
         # A step may have changed the row, and a row that shows the object's health changes by itself.
         return await client.observe_or_absence("deep", handle.spec.ownership)
     return await client.add_details(listed, created=spec)

@@ -23,7 +23,7 @@ from freehold.base.text import format_names
 from freehold.catalog.registry import DeclaredKind
 from freehold.catalog.resolve import Resolved, Unresolved, resolve, resolve_provider
 from freehold.claims.model import CLAIM, ClaimSpec
-from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.conditions import STALLED, get_conditions, is_applied
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.credentials import SecretValues
@@ -178,7 +178,7 @@ async def _get_ready_dependency(
     if resource.deleting:
         raise unresolved_error(f"{ref} is being deleted. Change the reference, or delete this resource too.")
     ready = current_ready_condition(resource)
-    if ready is None or ready.status != "True":
+    if not is_applied(resource):
         if _is_protected_by_name(managed, ref, ready) and resource.status.get("account") == account:
             return resource
         cycle = await _find_cycle(managed.key, resource, get)
@@ -234,8 +234,7 @@ async def _find_cycle(dependent: Key, first: Object, get: ResourceGetter) -> tup
 
 def _blocking_references(resource: Object) -> tuple[ResourceRef, ...]:
     """Return the references that a resource may be waiting for. A Ready resource has none."""
-    ready = current_ready_condition(resource)
-    if ready is not None and ready.status == "True":
+    if is_applied(resource):
         return ()
     try:
         spec = KINDS[resource.kind].spec.model_validate(resource.spec)

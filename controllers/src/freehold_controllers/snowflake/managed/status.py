@@ -19,6 +19,7 @@ from freehold.base.identifiers import qualified
 from freehold.base.large_inputs import without_blocking
 from freehold.base.text import format_names
 from freehold.claims.model import Holder, OwnershipProof
+from freehold.kube.conditions import get_conditions
 from freehold.kube.events import EventType
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import SnowflakeError
@@ -41,6 +42,7 @@ from freehold_controllers.common.status import (
     READY,
     REFERENCES_RESOLVED,
     REVOKE_PENDING,
+    UNOBSERVABLE,
     ConditionUpdate,
     ConditionUpdates,
     StatusWriter,
@@ -65,13 +67,15 @@ _DRIFT_CORRECTIONS = Counter(
 class ObjectResult:
     """Final decision and last observation of one object or binding after a reconcile.
 
-    `fingerprint` is the hash by which a resync finds it unchanged, or None if that takes a reconcile.
+    `fingerprint` is the hash by which a resync finds it unchanged, or None if that takes a reconcile. `stopped` is the
+    result of `Health.stopped`.
     """
 
     target: Target
     decision: InSync | ReportDrift
     observed: Observation
     fingerprint: str | None = None
+    stopped: str = ""
 
 
 class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
@@ -105,6 +109,8 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self._revoke_pending: dict[str, ConditionUpdate] = {}
         self._notices: dict[str, ConditionUpdate | None] = dict.fromkeys(NOTICES)
         self._deferred = False
+        applied = {name for name, value in (self.tracked or {}).items() if value}
+        self._readable = applied.difference(self.stored.unobservable_fields or ())
 
     def __str__(self) -> str:
         return f"{self._kind.object_type.lower()} {self.name}".strip()
@@ -242,11 +248,28 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         }
         observations = [result.observed for result in results]
         fields |= await without_blocking(partial(self._observed_fields, spec, observations), spec, observations)
+        if deep := [each for each in observations if each.details is not None]:
+            unobservable = await without_blocking(partial(self._unobservable_names, spec, deep), spec, deep)
+            fields["unobservable_fields"] = sorted(unobservable) or None
+            self._report_unobservable(unobservable)
         if not observe_only:
             tracked = self._with_spare(self.applied) if self.stored.previous_key_expires_at else self.applied
             fields |= {"last_applied_spec_hash": self.applied_hash, "tracked_parameters": tracked}
         drift = self._format_drift() + (f". It is not corrected{cause}." if cause else "")
-        await self.report_ready(message, drift, **fields)
+        stopped = " ".join(f"{each.target} {each.stopped}" for each in results if each.stopped)
+        await self.report_ready(message, drift, stopped, **fields)
+
+    def _report_unobservable(self, names: Collection[str]) -> None:
+        """Set the Unobservable condition when a field stops being readable, and keep it until all are readable."""
+        is_new = not self._readable.isdisjoint(names)
+        is_reported = any(each.type == UNOBSERVABLE for each in get_conditions(self.resource))
+        message = ""
+        if names and (is_new or is_reported):
+            message = (
+                f"Snowflake no longer returns {format_names(sorted(names))} of {self} in a form that Freehold "
+                "recognizes, so drift is not detected. Check the value in Snowflake, and the privileges of the role."
+            )
+        self.report_notice(UNOBSERVABLE, Reason.VALUE_UNREADABLE, message)
 
     def _observed_fields(self, spec: SnowflakeSpec, observations: Sequence[Observation]) -> dict[str, object]:
         """Return the status fields that only deep observations provide."""
@@ -255,10 +278,10 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             if observed.parameters is not None:
                 fields["parameters"] = diff.unmanaged_values(self._kind, spec, observed) or None
                 fields["outputs"] = diff.read_outputs(self._kind, observed) or None
-        if deep := [each for each in observations if each.details is not None]:
-            unobservable = {field.name for each in deep for field in diff.unobservable_fields(self._kind, spec, each)}
-            fields["unobservable_fields"] = sorted(unobservable) or None
         return fields
+
+    def _unobservable_names(self, spec: SnowflakeSpec, deep: Sequence[Observation]) -> set[str]:
+        return {field.name for each in deep for field in diff.unobservable_fields(self._kind, spec, each)}
 
     def report_ignored_access(self, proof: OwnershipProof | None) -> None:
         """Set the AccessIgnored condition. If this is not called, the condition keeps its value."""

@@ -137,10 +137,13 @@ async def _redefine(
         if isinstance(error, ReconcileError) or not _is_create_or_alter_unsupported(error, kind.object_type, decision):
             raise
         deps.create_or_alter_unsupported.add((account, kind.object_type))
-        if statements.requires_create_or_alter([each for each in decision.diffs if each.reset]):
-            # ALTER cannot reset these fields, and a partial update would stop tracking them. The next reconcile
+        if statements.requires_create_or_alter(decision.diffs):
+            # ALTER cannot change these fields, and a partial update would stop tracking them. The next reconcile
             # reports what is needed.
-            message = f"cannot update {client.target}: the account lacks CREATE OR ALTER {kind.object_type}"
+            message = (
+                f"cannot update {client.target}: the account rejects CREATE OR ALTER {kind.object_type} "
+                f"with Snowflake error {error}"
+            )
             raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
         return False
     deps.in_flight.finish(handle.uid, "CREATE OR ALTER")

@@ -259,6 +259,23 @@ def _parse_element(parser: Parser, name: str = "") -> TypeElement:
 # --- Type changes ---
 
 
+def can_evolve(old: DataType, new: DataType) -> bool:
+    """Return whether an Iceberg column accepts the new type. Keys can be added, dropped and reordered.
+
+    https://docs.snowflake.com/en/sql-reference/sql/alter-iceberg-table-alter-column-set-data-type
+    """
+    if old.base == new.base == "NUMBER":
+        return old.arguments[0] <= new.arguments[0] and old.arguments[1] == new.arguments[1]
+    if old.base != new.base or not (old.is_structured and new.is_structured):
+        return old == new
+    existing = {each.name or position: each for position, each in enumerate(old.elements)}
+    for position, element in enumerate(new.elements):
+        before = existing.get(element.name or position, TypeElement(element.type))
+        if before.nullable != element.nullable or not can_evolve(before.type, element.type):
+            return False
+    return True
+
+
 def check_type_change(column: str, old: DataType, new: DataType) -> None:
     """Validate ALTER COLUMN ... SET DATA TYPE, which can only lengthen a VARCHAR or change a NUMBER's precision.
 

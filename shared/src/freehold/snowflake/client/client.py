@@ -49,7 +49,7 @@ from freehold.snowflake.client.session import (
     parse_session_info,
 )
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.model.capabilities import CreationTime, ListQuery
+from freehold.snowflake.model.capabilities import CreationTime, DetailListing, ListQuery
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import (
     Depth,
@@ -112,6 +112,8 @@ def _as_unreadable(observation: Observation, error: SnowflakeError) -> Observati
 _ROWS_PER_YIELD = 100
 _POOL_CAPACITY = 64
 _SESSION_IDLE_SECONDS = 600.0
+_UNUSABLE_SECONDS = 3600.0
+"""Time for which a detail listing that was rejected or cut is not sent again."""
 
 
 class SnowflakeClient:
@@ -154,6 +156,7 @@ class SnowflakeClient:
         )
         self._show_cache = ShowCache(partial(self._executor.read, tag=None), clock)
         self._live_reads = LiveReads(self._executor)
+        self._unusable_until: dict[Hashable, float] = {}
         self._large_roles: set[str] = set()
         self._reused_since: float | None = None
         self._storage_hosts: dict[str, set[str]] = {}
@@ -249,6 +252,22 @@ class SnowflakeClient:
         """
         scope = show_cache.ShowScope(query, paginated=False, filterable=False)
         return (await self._show_cache.get(settings, scope, min(not_before, self._clock() - max_age))).rows
+
+    async def list_details(
+        self, settings: ConnectionSettings, listing: DetailListing, schema: Sequence[str], not_before: float
+    ) -> Callable[[str], Sequence[Row]] | None:
+        """Return a lookup of the rows by object name, or None if the listing is rejected or cut. See `list_rows`."""
+        scope = show_cache.ShowScope(listing.build(schema), listing.column, paginated=False, filterable=False)
+        key, now = (settings.provider, settings.role, scope), self._clock()
+        if self._unusable_until.get(key, now) > now:
+            return None
+        with _unless_rejected():
+            result = await self._show_cache.get(settings, scope, not_before)
+            if result.size < show_cache.SHOW_ROW_LIMIT:
+                return result.rows_named
+        self._unusable_until = {each: until for each, until in self._unusable_until.items() if until > now}
+        self._unusable_until[key] = now + _UNUSABLE_SECONDS
+        return None
 
     async def observe(
         self,

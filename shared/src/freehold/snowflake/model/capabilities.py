@@ -706,7 +706,34 @@ class Pending:
     reason: Reason = Reason.DEPENDENCY_NOT_READY
 
 
-def _always_healthy(_observation: Observation) -> None:
+@dataclass(frozen=True, kw_only=True)
+class StateQuery:
+    """A query for the state that SHOW lacks. It serves many objects, so that a resync sends it once for a scope.
+
+    Attributes:
+        build: Builds the query for some objects.
+        select: Returns the state of one object, given its position among them, its SHOW row and the result.
+        needed_for: Returns False for a SHOW row that needs no query.
+        polled: False if the state changes only together with the SHOW row. A resync then sends no query, and `build`
+            receives one object. A query that resumes a warehouse must not be polled.
+    """
+
+    build: Callable[[Sequence[Target]], Sql]
+    select: Callable[[int, Row, Sequence[Row]], Row]
+    needed_for: Callable[[Row], bool] = lambda _row: True
+    polled: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class RunState:
+    """The input of `Health.stopped`. `state` is the result of `Health.state`, or empty if that was not read."""
+
+    observation: Observation
+    state: Row
+    now: datetime
+
+
+def _always_healthy(_subject: object) -> None:
     return None
 
 
@@ -717,17 +744,23 @@ class Health(Part):
     Attributes:
         description: The states in which the resource is not Ready, as sentences for the kind's reference page.
         check: Returns the problem, or None if the object is healthy. It also receives shallow observations.
+        stopped: Returns the cause and remedy if an intact object has stopped running, such as a stalled pipe, or None.
+            The text follows the object's name, and must not change while the cause lasts. Unlike the result of `check`,
+            it holds up neither a statement nor a dependent resource.
+        state: The query that `stopped` reads.
         queries: The queries that `check` reads. If there are any, every update is preceded by a deep observation.
         error_codes: Snowflake errors of detail queries which mean that the object is broken. The message is then stored
             in `Observation.broken` instead of being raised.
         sources: Returns the name parts of the objects, in the same namespace class, whose routine changes break this
-            one. If there are any, `probe` runs in every reconcile, and a change to their resources starts one.
+            one. If there are any, `probe` runs in every reconcile. A change to their resources or columns starts one.
         probe: The query that fails with one of `error_codes` if the object is broken.
     """
 
     description: str
     _: KW_ONLY
-    check: Callable[[Observation], Unmanageable | Broken | Pending | None]
+    check: Callable[[Observation], Unmanageable | Broken | Pending | None] = _always_healthy
+    stopped: Callable[[RunState], str | None] = _always_healthy
+    state: StateQuery | None = None
     queries: tuple[Query, ...] = ()
     error_codes: AbstractSet[int] = frozenset()
     sources: Callable[[Target, Any], Collection[tuple[str, ...]]] = lambda _target, _spec: ()
@@ -736,11 +769,22 @@ class Health(Part):
     @classmethod
     def unchecked(cls, reason: str) -> Health:
         """Declare why the object cannot stop by itself, or why Snowflake does not show that it has."""
-        return cls(reason, check=_always_healthy)
+        return cls(reason)
 
     @property
     def is_checked(self) -> bool:
+        return self.affects_decision or self.stopped is not _always_healthy
+
+    @property
+    def affects_decision(self) -> bool:
         return self.check is not _always_healthy
+
+    def stop_cause(self, run: RunState) -> str:
+        """Return the result of `stopped`. It is empty if the object runs, or if a cell is in an unexpected form."""
+        try:
+            return self.stopped(run) or ""
+        except PARSE_ERRORS:
+            return ""
 
     def errors(self, declared: Declared) -> Iterator[str]:
         if not self.description.endswith("."):

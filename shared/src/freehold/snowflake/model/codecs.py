@@ -306,6 +306,14 @@ class Choice(Codec):
 class ScheduleCodec(Codec):
     """An interval or a cron expression in any equivalent spelling."""
 
+    def read(self, raw: object) -> Any:
+        try:
+            schedules.parse_schedule(str(raw))
+        except schedules.InvalidSchedule:
+            if seconds := schedules.parse_duration(str(raw)):
+                return schedules.format_duration(seconds)
+        return super().read(raw)
+
     def matches(self, desired: Any, observed: Any) -> bool:
         try:
             return observed is not None and schedules.parse_schedule(desired) == schedules.parse_schedule(observed)
@@ -314,7 +322,7 @@ class ScheduleCodec(Codec):
 
 
 _DOWNSTREAM = "DOWNSTREAM"
-_SECONDS = {"second": 1, "minute": 60, "hour": 3600, "day": 86_400}
+_LAG = re.compile(r"[0-9]{1,9} (?:second|minute|hour|day)s?")
 _MIN_LAG_SECONDS = 60
 
 
@@ -322,8 +330,7 @@ def parse_lag(text: str) -> int | str:
     """Return a target lag in seconds, or DOWNSTREAM. Raise ValueError for any other text."""
     if text.upper() == _DOWNSTREAM:
         return _DOWNSTREAM
-    interval = re.fullmatch(r"([0-9]{1,9}) (second|minute|hour|day)s?", text.lower())
-    if interval is None or (seconds := int(interval[1]) * _SECONDS[interval[2]]) < _MIN_LAG_SECONDS:
+    if not _LAG.fullmatch(text.lower()) or (seconds := schedules.parse_duration(text) or 0) < _MIN_LAG_SECONDS:
         raise ValueError(f"invalid lag {text!r}; use DOWNSTREAM, or at least one minute, such as '20 minutes'")
     return seconds
 
@@ -337,11 +344,15 @@ class TargetLag(Codec):
     def read(self, raw: object) -> str | None:
         if not raw:
             return None
-        parse_lag(str(raw))
-        return str(raw)
+        text = str(raw)
+        if text.upper() == _DOWNSTREAM or _LAG.fullmatch(text.lower()):
+            return text
+        if (seconds := schedules.parse_duration(text)) is None:
+            raise ValueError(f"unrecognized lag {text!r}")
+        return schedules.format_duration(seconds)
 
     def matches(self, desired: str, observed: str | None) -> bool:
-        return observed is not None and parse_lag(desired) == parse_lag(observed)
+        return observed is not None and parse_lag(desired) in (schedules.parse_duration(observed), observed.upper())
 
 
 class BoundName(Identifier):

@@ -169,13 +169,13 @@ class Observer:
         try:
             yield
         except SnowflakeError as error:
-            error.redact_message(self._redact)
+            error.redact_message(self.redact)
             raise
 
     def _redacted(self, observed: Observation) -> Observation:
         if not (observed.unreadable or observed.broken):
             return observed
-        return replace(observed, unreadable=self._redact(observed.unreadable), broken=self._redact(observed.broken))
+        return replace(observed, unreadable=self.redact(observed.unreadable), broken=self.redact(observed.broken))
 
     async def observe_or_absence(
         self, depth: Depth, proof: OwnershipProof | None = None, *, not_before: float | None = None
@@ -281,7 +281,7 @@ class Observer:
         """Return True if the role has the account privilege, directly or by inheritance."""
         return await self.snowflake.has_account_privilege(self.settings, frozenset({privilege}), self.tag, self.role)
 
-    def _redact(self, message: str) -> str:
+    def redact(self, message: str) -> str:
         """Remove quoted parts of the spec's confidential values from a Snowflake message."""
         if self.spec is None or self.kind.is_grant_rule:
             return message

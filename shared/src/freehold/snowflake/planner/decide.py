@@ -25,6 +25,7 @@ from freehold.claims.confirmation import Token, unused_entries, with_entries_use
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
 from freehold.snowflake.model.harms import Harm, format_harms
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import NO_TIMESTAMP, UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -306,17 +307,21 @@ def _pending_hashes(subject: ReconcileInput, observed: Observation, diffs: tuple
     return pending
 
 
+def disabling_fields(kind: Kind, spec: SnowflakeSpec) -> set[str]:
+    """Return the fields with which a spec disables or suspends its object."""
+    return {
+        each.name
+        for each in kind.fields
+        if each.name in DISABLING_VALUES and each.value(spec) is DISABLING_VALUES[each.name]
+    }
+
+
 def decide_disabling(subject: ReconcileInput, observed: ObservedState | None) -> Update | None:
     """Return the update that only disables or suspends the object as the spec asks, or None if there is none.
 
     It is sent while the rest of the spec is blocked or fails, because it must not wait for either.
     """
-    kind, spec = subject.kind, subject.spec
-    names = {
-        each.name
-        for each in kind.fields
-        if each.name in DISABLING_VALUES and each.value(spec) is DISABLING_VALUES[each.name]
-    }
+    kind, names = subject.kind, disabling_fields(subject.kind, subject.spec)
     if not names or not isinstance(observed, Observation) or not _may_alter(subject, observed):
         return None
     diffs = _compute_diffs(subject, observed)
@@ -480,6 +485,8 @@ def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ..
     if any(each.change is Change.RECREATE for each in rejected):
         message = f"{subject}: {format_diffs(rejected)}. This requires recreating the object."
         message += " To keep it, revert the change."
+        if subject.create_or_alter_unsupported:
+            message += f" The account rejects CREATE OR ALTER {subject.kind.object_type}, which changes it in place."
         for remedy in dict.fromkeys(each.remedy for each in rejected if each.remedy):
             message += f" {remedy[0].upper()}{remedy[1:]}."
         return _request_recreation(subject, rejected, Reason.IMMUTABLE_FIELD, message)

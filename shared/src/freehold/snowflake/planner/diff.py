@@ -260,6 +260,18 @@ def unobservable_fields(
     )
 
 
+def has_readability_changed(subject: ReconcileInput, observation: Observation, unobservable: Collection[str]) -> bool:
+    """Return True if the set fields that the SHOW row fails to give are no longer those in `unobservable`."""
+    for field in subject.kind.fields:
+        prop = field.property
+        is_compared = prop.managed and not prop.sent_on_change and field.value(subject.spec) is not None
+        if not (is_compared and prop.source.startswith("show.")):
+            continue
+        if (prop.read(observation) is UNKNOWN) != (field.name in unobservable):
+            return True
+    return False
+
+
 def _needs_reset(field: SpecField, spec: SnowflakeSpec, observed: Any, tracked: Collection[str]) -> bool:
     prop = field.property
     if prop.reset.skip_if_equal and observed == prop.canonical(prop.reset.value_for(spec)):

@@ -10,6 +10,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
+from freehold.base.identifiers import InvalidName
+
 
 class SecurableScope(StrEnum):
     """The container of an object type."""
@@ -173,6 +175,12 @@ _TYPE_BY_PLURAL = {each.plural: each for each in SECURABLES.values()}
 def type_for_plural(plural: str) -> SecurableType:
     """Return the type with the given ON ALL or ON FUTURE name, or raise KeyError."""
     return _TYPE_BY_PLURAL[plural]
+
+
+def check_plural(plural: str) -> None:
+    """Raise InvalidName for a type that ON ALL and ON FUTURE cover only as a part of another type."""
+    if plural == "HYBRID TABLES":
+        raise InvalidName("Snowflake has no grants on HYBRID TABLES; use TABLES, which includes hybrid tables")
 
 
 _LISTED_AS = {

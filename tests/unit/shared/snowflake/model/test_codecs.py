@@ -5,7 +5,16 @@ from __future__ import annotations
 import pytest
 
 from freehold.snowflake.kinds.common.sizes import SIZE
-from freehold.snowflake.model.codecs import Boolean, Choice, Comment, Identifier, IdentifierLiteral, Number
+from freehold.snowflake.model.codecs import (
+    Boolean,
+    Choice,
+    Comment,
+    Identifier,
+    IdentifierLiteral,
+    Number,
+    ScheduleCodec,
+    TargetLag,
+)
 from freehold.snowflake.model.observation import UNKNOWN
 
 
@@ -66,3 +75,20 @@ def test_keywords_are_case_insensitive_and_keep_snowflake_case() -> None:
     word = Choice(case={"MEMORY_1X_X86": "MEMORY_1X_x86"})
     assert word.read("memory_1x_X86") == "MEMORY_1X_x86"
     assert word.render("MEMORY_1X_x86").text == "'MEMORY_1X_x86'"
+
+
+@pytest.mark.parametrize("codec", [TargetLag(), ScheduleCodec()], ids=["lag", "schedule"])
+@pytest.mark.parametrize(
+    ("shown", "written"),
+    [
+        ("1 minute, 30 seconds", "90 seconds"),
+        ("1 Day 1 Hour and 1 Minute", "1501 minutes"),
+        ("1h30m", "90 minutes"),
+        ("1 week", "10080 minutes"),
+        ("2 hours", "2 hours"),
+    ],
+)
+def test_duration_is_imported_in_one_unit(codec: TargetLag | ScheduleCodec, shown: str, written: str) -> None:
+    assert codec.spec_value(codec.read(shown)) == written
+    assert codec.matches(written, codec.read(shown))
+    assert not codec.matches("5 minutes", codec.read(shown))

@@ -70,6 +70,7 @@ from freehold_controllers.snowflake.managed.create import (
     with_taken_name,
 )
 from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.handlers.health import check_stopped, sources_fingerprint
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.replacement import replace_object
 from freehold_controllers.snowflake.managed.prepare import PreparedResource, list_dependents
@@ -91,7 +92,7 @@ class HeldObject:
         self.handle = handle
         self.managed = held.resource.managed
         self.client = held.resource.client_for(handle.spec.identity.identity.name)
-        self._row_shows_state = True
+        self._sources_hash: str | None = ""
 
     async def apply(self) -> ObjectResult | None:
         """Bring the object in line with the spec. Raise `ReconcileError` if that is blocked."""
@@ -115,8 +116,8 @@ class HeldObject:
         ctx, deps, managed, claim = self.ctx, self.ctx.deps, self.managed, self.handle.spec
         if sources := list(managed.kind.health.sources(self.client.target, managed.spec)):
             _watch_sources(ctx, claim.identity.identity, sources)
-            # Only the probe shows whether the object is broken.
-            self._row_shows_state = False
+            # This precedes the probe, so that the next resync finds any later change.
+            self._sources_hash = await sources_fingerprint(deps, self.client.settings, sources, ctx.not_before)
         if protected := retained.protected_object(managed.kind, claim):
             deps.tracker.track(managed.key, Key(CLAIM.kind, "", protected.hash))
         inputs = replace(
@@ -311,8 +312,10 @@ class HeldObject:
         await handle.update_record(ObjectRecord, disabled=None)
         await _verify_adoption(self.ctx, client, handle, observed)
         await self.ctx.writer.end_overlap(inputs, observed)
-        fingerprint = hashes.row_hash(client.kind, observed.row) if self._row_shows_state else None
-        return ObjectResult(client.target, result, observed, fingerprint)
+        stopped, fingerprint = await check_stopped(client, inputs.spec, observed, self.ctx.deps.now)
+        if fingerprint is None or self._sources_hash is None:
+            return ObjectResult(client.target, result, observed, None, stopped)
+        return ObjectResult(client.target, result, observed, fingerprint + self._sources_hash, stopped)
 
 
 async def observe_only(ctx: ReconcileContext, resource: PreparedResource, name: Name | Binding) -> ObjectResult | None:
@@ -464,6 +467,8 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
 async def _needs_deep(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput, row: Observation) -> bool:
     """Return True if a shallow observation is not enough for the decision."""
     if inputs.changed and not is_row_edit(inputs, row):
+        return True
+    if diff.has_readability_changed(inputs, row, ctx.writer.stored.unobservable_fields or ()):
         return True
     if await _probe_fails(ctx, client, inputs):
         return True

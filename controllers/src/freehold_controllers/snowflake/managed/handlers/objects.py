@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -19,6 +20,7 @@ from freehold.snowflake.planner import hashes
 from freehold_controllers.snowflake.managed import rename
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.errors import run_all
+from freehold_controllers.snowflake.managed.handlers.health import read_states, row_fingerprint, sources_fingerprint
 from freehold_controllers.snowflake.managed.handlers.held_object import HeldObject, observe_only
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
@@ -123,14 +125,41 @@ class ObjectHandler:
         """Return the hashes of each resource's rows. A resource is omitted unless all were found."""
         kind, found = reads.kind, dict[Target, str]()
         targets = {key: [kind.target_for(each.name) for each in held] for key, held in identities.items()}
+        query, now, incomplete = kind.health.state, reads.deps.now, dict[Target, Row]()
 
         def add(target: Target, row: Row) -> None:
-            found[target] = hashes.row_hash(kind, row)
+            if query and query.polled and query.needed_for(row):
+                incomplete[target] = row
+            else:
+                found[target] = row_fingerprint(kind, row, {}, now)
 
         wanted = [each for own in targets.values() for each in own]
         await reads.deps.snowflake.observe_all(reads.login.settings, kind, wanted, reads.tag, add)
+        if query:
+            read = partial(reads.deps.snowflake.query, reads.login.settings, tag=reads.tag)
+            for target, state in (await read_states(query, incomplete, read)).items():
+                found[target] = row_fingerprint(kind, incomplete[target], state, now)
         complete = {key: own for key, own in targets.items() if all(each in found for each in own)}
-        return {key: _join(found[each] for each in own) for key, own in complete.items()}
+        fingerprints = {}
+        for key, own in complete.items():
+            if (sources := await _hash_sources(reads, key, own)) is not None:
+                fingerprints[key] = _join(found[each] for each in own) + sources
+        return fingerprints
+
+
+async def _hash_sources(reads: ScopeReads, key: Key, targets: Sequence[Target]) -> str | None:
+    """Return the `sources_fingerprint` of a cached resource."""
+    kind = reads.kind
+    if kind.health.probe is None:
+        return ""
+    # Parsing all specs of a scope must not block the event loop.
+    await asyncio.sleep(0)
+    try:
+        spec = kind.spec.model_validate(reads.deps.reflectors[key.kind].store[key.namespace, key.name].spec)
+        sources = kind.health.sources(targets[0], spec)
+    except (LookupError, ValueError):
+        return None
+    return await sources_fingerprint(reads.deps, reads.login.settings, sources, reads.started)
 
 
 def _join(fingerprints: Iterable[str]) -> str:

@@ -188,9 +188,9 @@ def _quota(monitor: CatalogObject) -> int | None:
 
 
 def _used_credits(context: Context, monitor: CatalogObject) -> float:
-    """Return simulated credit usage, which fluctuates while the monitor is assigned."""
+    """Return simulated credit usage, which fluctuates while the monitor is assigned and reaches no threshold."""
     monitored = _monitored_objects(context, monitor)
-    return context.simulated_metric(monitor, "credits", (_quota(monitor) or 100) * 100) / 100 if monitored else 0
+    return context.simulated_metric(monitor, "credits", _quota(monitor) or 100) / 100 if monitored else 0
 
 
 def _credit_quota(_context: Context, monitor: CatalogObject) -> Scalar:

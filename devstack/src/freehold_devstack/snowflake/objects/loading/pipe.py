@@ -153,7 +153,11 @@ def _status(context: Context, arguments: Sequence[Cell]) -> Cell:
     pipe = _resolve_argument(context, arguments[0], "MONITOR")
     stopped = _stopped(context, pipe)
     state = "PAUSED" if _is_paused(context, pipe) else stopped[0] if stopped else "RUNNING"
-    return json.dumps({"executionState": state, "pendingFileCount": 0}, separators=(",", ":"))
+    status = {"executionState": state, "pendingFileCount": 0}
+    # Only tests set this property, because nothing is loaded.
+    if state == "RUNNING" and (error := pipe.properties.get("LOAD ERROR")):
+        status |= {"executionState": "STALLED_EXECUTION_ERROR", "error": str(error)}
+    return json.dumps(status, separators=(",", ":"))
 
 
 def _force_resume(context: Context, arguments: Sequence[Cell]) -> Cell:

@@ -49,7 +49,7 @@ from freehold_devstack.snowflake.objects.relations.constraints import (
 )
 from freehold_devstack.snowflake.objects.relations.search_optimization import with_changed_columns
 from freehold_devstack.snowflake.sql import errors
-from freehold_devstack.snowflake.sql.datatypes import DataType, check_type_change, parse_data_type
+from freehold_devstack.snowflake.sql.datatypes import DataType, can_evolve, check_type_change, parse_data_type
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.parser import Name, Parser
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet
@@ -319,8 +319,9 @@ def _drop_not_null(_context: Context, table: CatalogObject, column: RelationColu
 
 
 def _set_type(new: DataType) -> ColumnChange:
-    def change(_context: Context, _table: CatalogObject, column: RelationColumn) -> RelationColumn:
-        check_type_change(column.name, column.type, new)
+    def change(_context: Context, table: CatalogObject, column: RelationColumn) -> RelationColumn:
+        if not (table.kind == "ICEBERG TABLE" and can_evolve(column.type, new)):
+            check_type_change(column.name, column.type, new)
         return replace(column, type=new)
 
     return change

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
@@ -54,15 +54,18 @@ from freehold_devstack.snowflake.objects.tables import view
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import parse_expression
 from freehold_devstack.snowflake.sql.datatypes import check_type_change, parse_data_type
-from freehold_devstack.snowflake.sql.parser import Literal, Parser, format_identifier, parser_for
+from freehold_devstack.snowflake.sql.parser import Literal, Parser, format_identifier, name_from_string, parser_for
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text, timestamp
 from freehold_devstack.snowflake.sql.values import InvalidValueError, ObjectReference, Scalar, Text, choice
+from freehold_devstack.snowflake.statements.functions import TableFunction, register
 
 _LAG, _MODE, _FROZEN, _SUSPENDED = "TARGET_LAG", "REFRESH_MODE", "FROZEN WHERE", "SUSPENDED"
 _FULL_REASON = "FULL REFRESH REASON"
 """Property that holds the reason why AUTO was resolved to FULL."""
 _TYPED = "TYPED COLUMNS"
 """Property that lists the columns whose type the statement declares."""
+_FAILURE = "REFRESH ERROR"
+"""Property with the error after which Snowflake suspended the table. Only tests set it."""
 _FROZEN_SPELLINGS = (_FROZEN, "IMMUTABLE WHERE")
 _SECONDS = {"second": 1, "minute": 60, "hour": 3600, "day": 86_400}
 _MIN_LAG_SECONDS = 60
@@ -83,7 +86,17 @@ class _TargetLag:
         interval = re.fullmatch(r" *([0-9]{1,9}) +(second|minute|hour|day)s? *", literal.value.lower())
         if interval is None or (count := int(interval[1])) * _SECONDS[interval[2]] < _MIN_LAG_SECONDS:
             raise InvalidValueError
-        return f"{count} {interval[2]}{'' if count == 1 else 's'}"
+        return _format_lag(count * _SECONDS[interval[2]])
+
+
+def _format_lag(seconds: int) -> str:
+    """Return a lag as SHOW prints it, such as `1 minute, 30 seconds`."""
+    parts = []
+    for unit, length in reversed(_SECONDS.items()):
+        count, seconds = divmod(seconds, length)
+        if count:
+            parts.append(f"{count} {unit}{'' if count == 1 else 's'}")
+    return ", ".join(parts)
 
 
 def _parse_columns(parser: Parser) -> PropertyValues:
@@ -276,12 +289,13 @@ def _frozen_region(_context: Context, table: CatalogObject) -> Scalar:
 
 
 def _lag_as_resource(table: CatalogObject) -> dict[str, Scalar] | None:
-    match str(table.properties[_LAG]).split():
-        case ["DOWNSTREAM"]:
-            return {"type": "DOWNSTREAM"}
-        case [count, unit]:
-            return {"type": "USER_DEFINED", "seconds": int(count) * _SECONDS[unit.removesuffix("s")]}
-    return None
+    lag = table.properties[_LAG]
+    if lag is None:
+        return None
+    if lag == "DOWNSTREAM":
+        return {"type": "DOWNSTREAM"}
+    parts = (each.removesuffix("s").split() for each in str(lag).split(", "))
+    return {"type": "USER_DEFINED", "seconds": sum(int(count) * _SECONDS[unit] for count, unit in parts)}
 
 
 def _as_resource(context: Context, table: CatalogObject) -> str:
@@ -309,6 +323,21 @@ def _as_resource(context: Context, table: CatalogObject) -> str:
     }
     return json.dumps(resource)
 
+
+def _states(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
+    """https://docs.snowflake.com/en/sql-reference/functions/dynamic_tables"""
+    table = context.resolve(TYPE, name_from_string(arguments["NAME"], parts=3), "SELECT")
+    if not context.authorizer.has_privilege("MONITOR", table):
+        return [(table.name, None)]
+    state = {"state": "RUNNING"}
+    if failure := table.properties.get(_FAILURE):
+        state = {"state": "SUSPENDED", "reason_code": "SUSPENDED_DUE_TO_ERRORS", "reason_message": str(failure)}
+    elif table.properties.get(_SUSPENDED):
+        state = {"state": "SUSPENDED", "reason_code": "USER_SUSPENDED"}
+    return [(table.name, json.dumps(state))]
+
+
+register(TableFunction("DYNAMIC_TABLES", ("NAME", "SCHEDULING_STATE"), (("NAME",),), _states, named=True))
 
 _COLUMNS = (
     CREATED_ON,
@@ -365,7 +394,7 @@ TYPE = ObjectType(
     access=AccessRules(grantable=frozenset({"MONITOR", "OPERATE", "SELECT"}), alter="OPERATE", describe="SELECT"),
     actions=(
         AlterAction("SUSPEND", lambda _: _set({_SUSPENDED: True}), "OPERATE"),
-        AlterAction("RESUME", lambda _: _set({_SUSPENDED: False}), "OPERATE"),
+        AlterAction("RESUME", lambda _: _set({_SUSPENDED: False, _FAILURE: None}), "OPERATE"),
         AlterAction("REFRESH", _parse_refresh, "OPERATE"),
         *(AlterAction(f"SET {words}", lambda parser: _set(_parse_frozen(parser))) for words in _FROZEN_SPELLINGS),
         *(AlterAction(f"UNSET {words}", lambda _: _set({_FROZEN: None})) for words in _FROZEN_SPELLINGS),

@@ -219,7 +219,11 @@ CORTEX_SEARCH_SERVICE = ObjectKind(
         outputs={"serviceQueryURL": describe_column("service_query_url")},
     ),
     alter=AlterOptions(separator=" "),
-    health=Health("The index is being built, or its refresh fails.", check=_check_health, queries=(DESCRIBE,)),
+    health=Health(
+        "The index is being built, or its refresh fails. Only a deep check finds a later failure.",
+        check=_check_health,
+        queries=(DESCRIBE,),
+    ),
     rules=(
         *IN_SCHEMA_RULES,
         exactly_one("warehouseName", "warehouseRef"),

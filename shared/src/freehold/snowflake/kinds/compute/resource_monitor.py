@@ -22,13 +22,14 @@ from freehold.snowflake.model.capabilities import (
     Health,
     ImportOptions,
     ObjectType,
+    RunState,
     ShowOptions,
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Choice, Codec, Number, ParsedCodec
 from freehold.snowflake.model.fields import object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, Observation
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, TO_NULL, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec
@@ -225,11 +226,33 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
     return {"frequency": None, "startTimestamp": None} if is_default and values.get("frequency") == "MONTHLY" else {}
 
 
+def reached_limit(monitor: Row, now: datetime) -> str | None:
+    """Return the limit at which the monitor with this SHOW row has suspended its warehouses, or None."""
+    end = _TimestampCodec().read(monitor.get("end_time"))
+    if isinstance(end, datetime) and end <= now:
+        return "its end time"
+    quota, used = (_CreditsCodec().read(monitor.get(each)) for each in ("credit_quota", "used_credits"))
+    triggers = _observe_triggers(Observation(monitor))
+    if not (quota and used and isinstance(triggers, tuple)):
+        return None
+    for each in triggers:
+        if each.action != "NOTIFY" and used * 100 >= quota * each.threshold:
+            return f"{each.threshold}% of its credit quota"
+    return None
+
+
+def _stopped(run: RunState) -> str | None:
+    row = run.observation.row
+    if row.get("level") in ("ACCOUNT", "WAREHOUSE") and (limit := reached_limit(row, run.now)):
+        return f"has reached {limit}, so its warehouses cannot resume. Raise that limit."
+    return None
+
+
 RESOURCE_MONITOR = ObjectKind(
     spec=ResourceMonitorSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("RESOURCE MONITOR", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),
-    health=Health.unchecked("A monitor that has reached its quota works as declared."),
+    health=Health("The monitor has suspended its warehouses, at a threshold or at its end time.", stopped=_stopped),
     holds_data=False,
     show=ShowOptions(paginated=False),
     status=StatusOptions(volatile={"used_credits", "remaining_credits"}),

@@ -19,19 +19,22 @@ from freehold.base import sql
 from freehold.base.identifiers import split_exact, split_in_schema
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank
+from freehold.snowflake.kinds.compute.resource_monitor import reached_limit
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
     Health,
     ImportOptions,
     ObjectType,
+    RunState,
     ShowOptions,
+    StateQuery,
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Choice, Identifier, Number, QualifiedNameSet
 from freehold.snowflake.model.fields import comment, custom, object_name, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, column
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
 from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
@@ -366,11 +369,38 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
     return dict.fromkeys((*omitted, *["warehouseSize"] * has_default_size))
 
 
+def _monitor_name(warehouse: Row) -> object:
+    return Identifier(absent="null").read(warehouse.get("resource_monitor"))
+
+
+def _select_monitor(_position: int, warehouse: Row, monitors: Sequence[Row]) -> Row:
+    return next((each for each in monitors if each["name"] == _monitor_name(warehouse)), {})
+
+
+_MONITORS = StateQuery(
+    build=lambda _warehouses: sql.keywords("SHOW RESOURCE MONITORS"),
+    select=_select_monitor,
+    needed_for=lambda row: bool(_monitor_name(row)),
+)
+
+
+def _stopped(run: RunState) -> str | None:
+    if (limit := reached_limit(run.state, run.now)) is None:
+        return None
+    name = sql.identifier(str(run.state["name"]))
+    return f"is suspended by resource monitor {name}, which has reached {limit}. Raise that limit."
+
+
 WAREHOUSE = ObjectKind(
     spec=WarehouseSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType("WAREHOUSE", Scope.ACCOUNT),
-    health=Health.unchecked("A suspended warehouse can be resumed."),
+    health=Health(
+        "Its resource monitor has suspended the warehouse. The role needs MONITOR on the monitor to see this. The "
+        "account's monitor is reported only by its ResourceMonitor.",
+        stopped=_stopped,
+        state=_MONITORS,
+    ),
     holds_data=False,
     short_names=("wh",),
     show=ShowOptions(paginated=False, parameters=True),

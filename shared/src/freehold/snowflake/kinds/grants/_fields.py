@@ -17,7 +17,7 @@ from freehold.snowflake.kinds.common import object_references
 from freehold.snowflake.model.fields import checked, prop, ref
 from freehold.snowflake.model.property import set_to
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords, plurals
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, check_plural, keywords, plurals
 
 _GRANTABLE = tuple(each for each in SECURABLES.values() if each.grantable)
 _IN_ACCOUNT = tuple(each for each in _GRANTABLE if each.scope is SecurableScope.ACCOUNT)
@@ -105,8 +105,8 @@ class AllObjects(Model):
     model_config = ConfigDict(
         json_schema_extra=with_cel_rules(exactly_one("inDatabase", "inDatabaseRef", "inSchema", "inSchemaRef"))
     )
-    object_type_plural: BulkPlural
-    """Type of the objects, in plural form, such as TABLES."""
+    object_type_plural: BulkPlural = checked(check_plural)
+    """Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES."""
     in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
     """Name of the database in Snowflake. Case-sensitive."""
     in_database_ref: Reference | None = ref("Database", resolves_to="in_database", parent=True)
@@ -122,8 +122,8 @@ class AllObjects(Model):
 class FutureObjects(AllObjects):
     """Selects future objects of a type in a database or schema."""
 
-    object_type_plural: FuturePlural
-    """Type of the objects, in plural form, such as TABLES."""
+    object_type_plural: FuturePlural = checked(check_plural)
+    """Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES."""
 
 
 class InheritedObjects(FutureObjects):

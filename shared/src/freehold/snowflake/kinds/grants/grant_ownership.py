@@ -32,7 +32,7 @@ from freehold.snowflake.model.capabilities import (
     Transfer,
 )
 from freehold.snowflake.model.codecs import BoundName, Codec
-from freehold.snowflake.model.fields import identifying, prop, ref
+from freehold.snowflake.model.fields import checked, identifying, prop, ref
 from freehold.snowflake.model.kind import BindingKind, Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import KEEP
@@ -40,7 +40,14 @@ from freehold.snowflake.model.references import BindingsResolver
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords, plurals, type_for_plural
+from freehold.snowflake.sql.securables import (
+    SECURABLES,
+    SecurableScope,
+    check_plural,
+    keywords,
+    plurals,
+    type_for_plural,
+)
 
 _TRANSFERABLE = tuple(each for each in SECURABLES.values() if each.transferable)
 
@@ -98,8 +105,8 @@ class OwnedObjects(AllObjects):
 
     model_config = _CONTAINER_CONFIG
 
-    object_type_plural: BulkOwnershipPlural
-    """Type of the objects, in plural form, such as TABLES."""
+    object_type_plural: BulkOwnershipPlural = checked(check_plural)
+    """Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES."""
 
 
 class FutureOwnership(FutureObjects):
@@ -107,8 +114,8 @@ class FutureOwnership(FutureObjects):
 
     model_config = _CONTAINER_CONFIG
 
-    object_type_plural: FutureOwnershipPlural
-    """Type of the objects, in plural form, such as TABLES."""
+    object_type_plural: FutureOwnershipPlural = checked(check_plural)
+    """Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES."""
 
 
 class _DatabaseRoleCodec(BoundName):

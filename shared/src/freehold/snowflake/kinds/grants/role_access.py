@@ -55,7 +55,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import name_warning
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.privileges import privilege_warnings, single_privilege_error
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, keywords
+from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, check_plural, keywords
 
 MAX_ENTRIES = 1000
 """Limit on the entries of all lists together. Each has a claim."""
@@ -325,6 +325,7 @@ def _parse_name(object_type: str, text: str) -> Named:
     if not is_pattern(split_exact_signature(text)):
         name = parse_object_name(object_type, text)[1] if in_schema else None
         return name if isinstance(name, Named) else Named(_split(object_type, text))
+    check_plural(securable.plural)
     if not (object_type in LIST_BY_TYPE or (in_schema and securable.supports_all)):
         raise InvalidName(f"type {object_type} does not support patterns such as {text!r}; name each object")
     return Named(_split(object_type, text))

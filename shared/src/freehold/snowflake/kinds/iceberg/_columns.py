@@ -19,7 +19,7 @@ from freehold.snowflake.kinds.tables.table_columns import ObservedColumn, TableC
 from freehold.snowflake.model.fields import attribute, checked
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, tracked_item_name
-from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
 
 _REPORTED_AS = {
@@ -68,7 +68,8 @@ class IcebergColumn(TableColumn):
 
     type: Text = checked(parse_type, min_length=1, max_length=16_384)
     """Iceberg or Snowflake data type, such as INT (32 bits), LONG, DOUBLE, STRING or ARRAY(STRING). An integer or a
-    decimal can be widened later. Snowflake reports FLOAT and DOUBLE alike, so a change between them has no effect.
+    decimal can be widened later, and an OBJECT can get more keys. Snowflake reports FLOAT and DOUBLE alike, so a change
+    between them has no effect.
     """
     default: SqlText | None = attribute(check=lexer.check_expression, min_length=1, max_length=65_536)
     """Default value for new rows. Requires icebergVersion 3."""
@@ -89,6 +90,24 @@ class IcebergColumn(TableColumn):
         """The validated type as written, because synonyms such as FLOAT and DOUBLE are different Iceberg types."""
         parse_type(self.type)
         return self.type.strip()
+
+    def widens(self, observed: DataType) -> bool:
+        return _keeps_values(observed, self.data_type)
+
+
+def _keeps_values(old: DataType, new: DataType) -> bool:
+    """Return True if the new type only widens numbers, reorders keys and adds nullable keys, at any depth.
+
+    Source: "ALTER ICEBERG TABLE ... ALTER COLUMN ... SET DATA TYPE (structured types)" in the Snowflake SQL reference.
+    """
+    if old.base != new.base or old.base not in ("OBJECT", "ARRAY", "MAP"):
+        return datatypes.matches(new, old) or datatypes.is_widening(old, new)
+    added = {each.key or position: each for position, each in enumerate(new.elements)}
+    for position, element in enumerate(old.elements):
+        kept = added.pop(element.key or position, None)
+        if kept is None or kept.nullable != element.nullable or not _keeps_values(element.type, kept.type):
+            return False
+    return all(each.nullable for each in added.values())
 
 
 def observe(observation: Observation) -> object:

@@ -6,7 +6,7 @@ Snowflake documentation.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Annotated, Any
@@ -22,10 +22,10 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, split
 from freehold.base.sql import Sql
 from freehold.snowflake.model.capabilities import Query
-from freehold.snowflake.model.codecs import Codec, ParsedCodec
-from freehold.snowflake.model.fields import custom, diffed, ref
+from freehold.snowflake.model.codecs import ParsedCodec
+from freehold.snowflake.model.fields import custom, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, UnrecognizedRow
-from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, Target
+from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import own_schema
 from freehold.snowflake.model.steps import FieldDiff, Step
@@ -167,9 +167,6 @@ SUSPENSION = Suspension(
     graph=Graph(query=GRAPH_QUERY, running_roots=_started_roots, transfer_blocker=_transfer_blocker),
 )
 
-SUSPENDED_DUE_TO_ERRORS = "SUSPENDED_DUE_TO_ERRORS"
-"""The last_suspended_reason of a task that Snowflake suspended after failed runs."""
-
 
 # --- Graph fields ---
 
@@ -265,61 +262,3 @@ def finalize_field() -> Any:
 
 
 # --- State field ---
-
-
-class _StateCodec(Codec):
-    """Codec that converts the suspend flag to the state that SHOW prints."""
-
-    def canonical(self, value: Any) -> str:
-        return {True: "suspended", False: "started"}.get(value, str(value).lower())
-
-    def spec_value(self, observed: str, /) -> object:
-        # A task that Snowflake has suspended is not meant to stay so.
-        return {"suspended": True, "started": False}.get(observed)
-
-
-def _observe_state(observation: Observation) -> object:
-    state = str(observation.row.get("state") or "")
-    failed = state.lower() == "suspended" and observation.row.get("last_suspended_reason") == SUSPENDED_DUE_TO_ERRORS
-    return SUSPENDED_DUE_TO_ERRORS if failed else state if state.lower() in ("started", "suspended") else UNKNOWN
-
-
-_RESUME_TRIGGER_FIELDS = (
-    "sqlStatement", "warehouseName", "when", "schedule", "config", "userTaskTimeoutMs", "suspendTaskAfterNumFailures",
-    "userTaskManagedInitialWarehouseSize", "executeAsUser",
-)  # fmt: skip
-"""Fields whose change may fix a failing task."""
-
-
-def _state_action(verb: str) -> AlterAction:
-    return AlterAction(verb, sql.keywords(""), statement=lambda target: target.alter(sql.keywords(verb)))
-
-
-_SUSPEND, _RESUME = _state_action("SUSPEND"), _state_action("RESUME")
-
-
-def _diff_suspend(spec: Any, observed: str, _tracked: Collection[str]) -> Iterator[ItemDiff]:
-    if spec.suspend is None:
-        return
-    desired = "suspended" if spec.suspend else "started"
-    failed = observed == SUSPENDED_DUE_TO_ERRORS.lower()
-    if observed == desired or (failed and spec.suspend):
-        return
-    yield ItemDiff(
-        path="",
-        desired=desired,
-        observed=observed,
-        # Resume a failed task only after a spec change. Otherwise it would keep failing.
-        change=Change.CONFIRMED_DESTRUCTIVE if failed else Change.ALTER,
-        actions=(_SUSPEND if spec.suspend else _RESUME,),
-        message="is false, but Snowflake suspended the task after failed runs" if failed else "",
-        remedy="fix the failure, then change the spec or run ALTER TASK ... RESUME" if failed else "",
-        causes=_RESUME_TRIGGER_FIELDS,
-    )
-
-
-def suspend_field() -> Any:
-    """Declare the suspend field."""
-    return diffed(
-        _diff_suspend, codec=_StateCodec(), observe=_observe_state, source="show.state", reset=KEEP, initial=True
-    )

@@ -10,9 +10,10 @@ from freehold.api.resource import Domain, at_most_one
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import schedules, sql
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.pipelines import _run_state
 from freehold.snowflake.model import composite_fields
-from freehold.snowflake.model.capabilities import CreateOptions, Health, ObjectType, StatusOptions
-from freehold.snowflake.model.codecs import Boolean, Identifier, ScheduleCodec
+from freehold.snowflake.model.capabilities import CreateOptions, ObjectType, StatusOptions
+from freehold.snowflake.model.codecs import Identifier, ScheduleCodec
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column
@@ -102,14 +103,7 @@ class AlertSpec(InSchemaSpec):
         secret=True,
     )
     """Statement or BEGIN ... END block to run."""
-    suspend: bool | None = custom(
-        alter=lambda alert, desired, _observed: (alert.alter(sql.keywords("SUSPEND" if desired else "RESUME")),),
-        observe=lambda observation: {"started": False, "suspended": True}[str(observation.row["state"])],
-        source="show.state",
-        codec=Boolean(),
-        reset=KEEP,
-        initial=True,
-    )
+    suspend: bool | None = _run_state.suspend_field("ALERT", ("condition", "action", "warehouseName", "schedule"))
     """Suspends the alert. A new alert is suspended and runs only once this is false. A started alert is briefly
     suspended for any change except to its comment, which restarts its interval.
     """
@@ -124,7 +118,7 @@ ALERT = ObjectKind(
     spec=AlertSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("ALERT", Scope.SCHEMA),
-    health=Health.unchecked("A suspension is drift."),
+    health=_run_state.health("ALERT"),
     holds_data=False,
     privileges={"EXECUTE ALERT": IF_STARTED, "EXECUTE MANAGED ALERT": IF_STARTED_SERVERLESS},
     status=StatusOptions(

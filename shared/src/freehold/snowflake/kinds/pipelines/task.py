@@ -16,6 +16,7 @@ from freehold.base import schedules, sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.inherited_parameters import LogLevel
 from freehold.snowflake.kinds.common.sizes import SIZE, ServerlessSize, rank
+from freehold.snowflake.kinds.pipelines import _run_state
 from freehold.snowflake.kinds.pipelines._task_graph import (
     GRAPH_QUERY,
     SUSPENSION,
@@ -24,13 +25,11 @@ from freehold.snowflake.kinds.pipelines._task_graph import (
     finalize_field,
     order_steps,
     predecessors_field,
-    suspend_field,
 )
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
-    Health,
     ImportOptions,
     ObjectType,
     ShowOptions,
@@ -101,6 +100,13 @@ _RESET_OVERLAP_POLICY = Reset(
     skip_if_equal=True,
 )
 """Reset for overlapPolicy. It follows allowOverlappingExecution, because both set the same Snowflake property."""
+
+
+_RESUME_TRIGGER_FIELDS = (
+    "sqlStatement", "warehouseName", "when", "schedule", "config", "userTaskTimeoutMs", "suspendTaskAfterNumFailures",
+    "userTaskManagedInitialWarehouseSize", "executeAsUser",
+)  # fmt: skip
+"""Fields whose change may fix a failing task."""
 
 
 class TaskSpec(InSchemaSpec):
@@ -234,7 +240,7 @@ class TaskSpec(InSchemaSpec):
         secret=True,
     )
     """Statement or BEGIN ... END block to run."""
-    suspend: bool | None = suspend_field()
+    suspend: bool | None = _run_state.suspend_field("TASK", _RESUME_TRIGGER_FIELDS)
     """Suspends the task. A new task is suspended and runs only once this is false. A started root task is briefly
     suspended while any task in its graph is changed.
     """
@@ -282,7 +288,7 @@ TASK = ObjectKind(
     spec=TaskSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("TASK", Scope.SCHEMA),
-    health=Health.unchecked("A suspension is drift."),
+    health=_run_state.health("TASK"),
     holds_data=False,
     privileges={
         "EXECUTE TASK": IF_STARTED,

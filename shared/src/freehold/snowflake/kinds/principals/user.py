@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Annotated, Any, Literal
 
 from freehold.api.common import Name, OwnName, Reference, SecretKeyReference
@@ -37,6 +37,7 @@ from freehold.snowflake.model.capabilities import (
     Overlap,
     Query,
     Reservation,
+    RunState,
     ShowOptions,
     StatusOptions,
 )
@@ -327,11 +328,24 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
     return {key: None for key, default in defaults.items() if values.get(key) == default}
 
 
+def _stopped(run: RunState) -> str | None:
+    row = run.observation.row
+    if str(row.get("snowflake_lock")).lower() == "true":
+        return "is locked by Snowflake. Contact Snowflake Support."
+    if isinstance(expiry := row.get("expires_at_time"), datetime) and expiry <= run.now:
+        return "has expired and cannot log in. Change spec.daysToExpiry, or set spec.disabled to true."
+    return None
+
+
 USER = ObjectKind(
     spec=UserSpec,
     domain=Domain.ACCOUNT,
     type=ObjectType(TYPE, Scope.ACCOUNT),
-    health=Health.unchecked("A lock after failed logins ends by itself."),
+    health=Health(
+        "The user has expired, or Snowflake Support has locked it. A lock after failed logins does not count, "
+        "because it ends by itself.",
+        stopped=_stopped,
+    ),
     reservations=(_NETWORK_POLICY,),
     holds_data=True,
     short_names=("usr",),
@@ -358,6 +372,7 @@ USER = ObjectKind(
             "last_success_login",
             "locked_until_time",
         },
+        compared={"snowflake_lock"},
         sensitive={"networkPolicy", "rsaPublicKeyValue", "rsaPublicKey2Value", "workloadIdentity"},
     ),
     create=CreateOptions(unique_fields=("loginName",)),

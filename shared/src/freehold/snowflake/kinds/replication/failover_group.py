@@ -43,6 +43,7 @@ from freehold.snowflake.model.capabilities import (
     LoginReview,
     ObjectType,
     Query,
+    RunState,
     ShowOptions,
     StatusOptions,
     Unverifiable,
@@ -378,12 +379,24 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
     return {name: None for name in values if name not in ("name", "asReplicaOf", "suspended")}
 
 
+def _stopped(run: RunState) -> str | None:
+    row = run.observation.row
+    is_scheduled = str(row.get("is_primary")).lower() == "false" and row.get("replication_schedule")
+    if is_scheduled and _observe_suspended(run.observation) is True:
+        return "is not refreshed, because its schedule is SUSPENDED, as after a failover. Set spec.suspended to false."
+    return None
+
+
 FAILOVER_GROUP = ObjectKind(
     spec=FailoverGroupSpec,
     operation=Operation.MANAGE_REPLICATION,
     domain=Domain.ACCOUNT,
     type=ObjectType("FAILOVER GROUP", Scope.ACCOUNT),
-    health=Health.unchecked("A suspension is drift."),
+    health=Health(
+        "The schedule of a secondary group is suspended, as after a failover. A failed refresh does not count, "
+        "because the schedule continues.",
+        stopped=_stopped,
+    ),
     # Without its secondary group, a replica becomes writable. A new group then overwrites these changes.
     holds_data=True,
     recreation_cost="the next refresh overwrites the replicated objects in this account",

@@ -51,15 +51,20 @@ def _subtype(observation: Observation) -> object:
     return AUTHORIZATION_CODE if expiry else CLIENT_CREDENTIALS
 
 
-def secret_kind(spec: type[S], subtype: str, *, rules: tuple[Rule, ...] = (), **alter: Any) -> ObjectKind[S]:
+_STORED_VALUE = Health.unchecked(
+    "It only stores a value. Snowflake does not know whether the other service still accepts it."
+)
+
+
+def secret_kind(
+    spec: type[S], subtype: str, *, rules: tuple[Rule, ...] = (), health: Health = _STORED_VALUE, **alter: Any
+) -> ObjectKind[S]:
     """Declare the kind for one subtype, whose first word is the TYPE of CREATE. `alter` are `AlterOptions`."""
     return ObjectKind(
         spec=spec,
         domain=Domain.SCHEMA,
         type=ObjectType("SECRET", Scope.SCHEMA),
-        health=Health.unchecked(
-            "It only stores a value. Snowflake does not know whether the other service still accepts it."
-        ),
+        health=health,
         holds_data=False,
         recreation_cost="the integrations, functions and repositories that use the secret must be updated",
         queries=(DESCRIBE,),

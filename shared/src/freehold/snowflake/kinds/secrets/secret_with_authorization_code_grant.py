@@ -22,6 +22,7 @@ from freehold.snowflake.kinds.secrets._secrets import (
     secret_comment,
     secret_kind,
 )
+from freehold.snowflake.model.capabilities import Health, RunState
 from freehold.snowflake.model.codecs import OptionalString
 from freehold.snowflake.model.fields import described, ref
 from freehold.snowflake.model.secrets import secret
@@ -72,9 +73,17 @@ class SecretWithAuthorizationCodeGrantSpec(InSchemaSpec):
     """Comment on the secret."""
 
 
+def _stopped(run: RunState) -> str | None:
+    expiry = observe_token_expiry(run.observation)
+    if not isinstance(expiry, str | datetime) or (time := _in_utc(str(expiry))) > _in_utc(str(run.now)):
+        return None
+    return f"has a refresh token that expired at {time} UTC. Set a new token and spec.oauthRefreshTokenExpiryTime."
+
+
 SECRET_WITH_AUTHORIZATION_CODE_GRANT = secret_kind(
     SecretWithAuthorizationCodeGrantSpec,
     AUTHORIZATION_CODE,
+    health=Health("The refresh token has expired. Only a deep check finds this.", stopped=_stopped),
     rules=OAUTH_RULES,
     set_together={"oauthRefreshToken": ("oauthRefreshTokenExpiryTime",)},
 )

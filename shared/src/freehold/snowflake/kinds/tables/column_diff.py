@@ -375,7 +375,7 @@ def _diff_type(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
     if datatypes.matches(desired, observed):
         return
     values = (str(desired), str(observed))
-    if datatypes.is_widening(observed, desired):
+    if pair.column.widens(observed):
         yield pair.alter_diff("type", *values, sql.keywords(f"SET DATA TYPE {pair.column.type_ddl}"))
     elif desired.base == "NUMBER" and datatypes.is_widening(desired, observed):
         # Snowflake rejects a lower precision if a stored value does not fit.

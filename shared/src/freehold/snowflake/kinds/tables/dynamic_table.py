@@ -12,6 +12,8 @@ from datetime import timedelta
 from itertools import pairwise
 from typing import Annotated, Any, Literal
 
+import orjson
+
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
 from freehold.api.text import Names, SqlText, Text
@@ -34,7 +36,9 @@ from freehold.snowflake.model.capabilities import (
     ImportOptions,
     ObjectType,
     Query,
+    RunState,
     ShowOptions,
+    StateQuery,
     StatusOptions,
 )
 from freehold.snowflake.model.codecs import Choice, Identifier, TargetLag, parse_lag
@@ -48,7 +52,7 @@ from freehold.snowflake.model.fields import (
     suspended,
 )
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, column
+from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, column
 from freehold.snowflake.model.property import (
     KEEP,
     Change,
@@ -282,6 +286,51 @@ class DynamicTableSpec(RenamableSpec, InSchemaSpec):
 _SCHEDULER_DISABLED = "(has(self.scheduler) && self.scheduler == 'DISABLE')"
 
 
+def _state_query(table: Target) -> Sql:
+    return sql.sql(
+        "SELECT SCHEDULING_STATE FROM TABLE({database}.INFORMATION_SCHEMA.DYNAMIC_TABLES(NAME => {name}))",
+        database=sql.identifier(table.parts[0]),
+        name=sql.literal(table.name.text),
+    )
+
+
+def _read_state(result: Sequence[Row]) -> Row:
+    """Return the scheduling state, or no cells. The documentation has its keys in both cases."""
+    try:
+        return {key.lower(): value for key, value in orjson.loads(str(result[0]["scheduling_state"])).items()}
+    except PARSE_ERRORS:
+        return {}
+
+
+def _is_suspended(row: Row) -> bool:
+    return row.get("scheduling_state") == "SUSPENDED" and _observe_scheduler(Observation(row)) != "DISABLE"
+
+
+_STATE = StateQuery(
+    build=lambda tables: _state_query(tables[0]),
+    select=lambda _position, _table, result: _read_state(result),
+    needed_for=_is_suspended,
+    polled=False,
+)
+_IMPORTED_STATE = Query("state", _state_query, empty_for=lambda row: not _is_suspended(row))
+
+
+def _stopped(run: RunState) -> str | None:
+    code = run.state.get("reason_code")
+    if not _is_suspended(run.observation.row) or code in ("USER_SUSPENDED", "UPSTREAM_USER_SUSPENDED"):
+        return None
+    if not code:
+        return (
+            "is suspended, and the cause cannot be read from INFORMATION_SCHEMA.DYNAMIC_TABLES. Set a warehouse in the "
+            "ProviderConfig, or set spec.suspended."
+        )
+    reason = str(run.state.get("reason_message") or code).removesuffix(".")
+    return (
+        f"is suspended: {reason}. Find the error with DYNAMIC_TABLE_REFRESH_HISTORY, fix it, and run ALTER DYNAMIC "
+        "TABLE ... RESUME."
+    )
+
+
 def _selected_name(item: Sequence[str]) -> str | None:
     """Return the name of an item of a select list, or None unless it is a column or has an alias after AS."""
     is_column = len(item) % 2 == 1 and all(each == "." for each in item[1::2]) and item[-1] != "*"
@@ -303,6 +352,9 @@ def _selected_names(query: str) -> list[str | None]:
 
 def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     mode = {"refreshMode": None} if _has_automatic_mode(observation) else {}
+    if str(_read_state(_IMPORTED_STATE.rows(observation)).get("reason_code")).endswith("DUE_TO_ERRORS"):
+        # Declaring the suspension would hide the failure.
+        mode["suspended"] = None
     # Snowflake rewrites the header of the statement, so only the query can show that a column list is redundant.
     if [each["name"] for each in values.get("columns", ())] != _selected_names(values.get("query", "")):
         return mode
@@ -313,7 +365,13 @@ DYNAMIC_TABLE = ObjectKind(
     spec=DynamicTableSpec,
     domain=Domain.SCHEMA,
     type=ObjectType("DYNAMIC TABLE", Scope.SCHEMA, namespace="TABLE"),
-    health=Health.unchecked("A suspension is drift."),
+    health=Health(
+        "Snowflake has suspended the table after failed refreshes, also those of an upstream table. Reading the "
+        "cause of a suspension needs a warehouse. Without one, any suspension that the spec does not declare "
+        "counts.",
+        stopped=_stopped,
+        state=_STATE,
+    ),
     reservations=column_policies.RESERVATIONS,
     holds_data=True,
     harms=harms.DYNAMIC_TABLE,
@@ -351,5 +409,5 @@ DYNAMIC_TABLE = ObjectKind(
         ),
     ),
     validate=lambda spec: column_policies.masking_errors(spec.columns or ()),
-    imports=ImportOptions(adjust=_imported),
+    imports=ImportOptions(adjust=_imported, queries=(_IMPORTED_STATE,)),
 )

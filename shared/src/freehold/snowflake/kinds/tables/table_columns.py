@@ -204,6 +204,10 @@ class TableColumn(ColumnWithPolicies):
         """The type in a statement. Raises InvalidDataType."""
         return self.data_type.ddl
 
+    def widens(self, observed: DataType) -> bool:
+        """Return True if SET DATA TYPE converts the observed type to the declared one, and keeps every value."""
+        return datatypes.is_widening(observed, self.data_type)
+
     @property
     def default_sql(self) -> str | None:
         """The identity, sequence or expression that DESCRIBE would report as the default, in the spec's spelling."""

@@ -122,14 +122,28 @@ def _star_sources(target: Target, spec: ViewSpec) -> set[tuple[str, ...]]:
     if not _selects_star(tokens):
         return set()
     sources = set()
-    for index, token in enumerate(tokens):
-        if token in ("FROM", "JOIN", ","):
-            end = index + 2
-            while tokens[end : end + 1] == (".",):
-                end += 2
-            parts = tuple(map(unquote, tokens[index + 1 : end : 2]))
-            sources.add((*target.parts[: -len(parts)], *parts))
+    for index in _before_sources(tokens):
+        end = index + 2
+        while tokens[end : end + 1] == (".",):
+            end += 2
+        parts = tuple(map(unquote, tokens[index + 1 : end : 2]))
+        sources.add((*target.parts[: -len(parts)], *parts))
     return sources
+
+
+def _before_sources(tokens: Sequence[str]) -> Iterator[int]:
+    """Yield the position of each FROM and JOIN, and of each comma of a FROM clause."""
+    in_from = [False]  # for each level of parentheses
+    for index, word in enumerate(tokens):
+        if word == "(":
+            in_from.append(False)
+        elif word == ")" and in_from[1:]:
+            in_from.pop()
+        elif word in ("SELECT", "BY"):
+            in_from[-1] = False
+        elif word in ("FROM", "JOIN") or (word == "," and in_from[-1]):
+            in_from[-1] = True
+            yield index
 
 
 def _check_health(observation: Observation) -> Broken | None:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
 from freehold.kube.objects import Key
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner import validation
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
@@ -201,3 +203,45 @@ async def test_argument_is_named_as_the_body_uses_it(rig: ReconcilerRig, kind: s
 async def test_policy_with_an_unquoted_argument_is_adopted_unchanged(rig: ReconcilerRig) -> None:
     rig.sql("CREATE MASKING POLICY D.PUBLIC.X AS (val VARCHAR) RETURNS VARCHAR -> val", "R")
     assert not await converge(rig, "MaskingPolicy", {**POLICY, "managementPolicies": {"adoptionPolicy": "adopt"}})
+
+
+async def test_account_without_create_or_alter_is_named_as_the_cause(
+    rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def reject(text: str) -> None:
+        if text.startswith("CREATE OR ALTER"):
+            raise SnowflakeError("Unsupported feature 'CREATE OR ALTER VIEW'.", number=2, sqlstate="0A000")
+
+    await converge(rig, "View", VIEW)
+    key, unsupported = Key("View", "n", "x"), set[tuple[str, str]]()
+    monkeypatch.setattr(rig, "adjust", lambda deps: replace(deps, create_or_alter_unsupported=unsupported))
+    rig.before_write = reject
+    rig.stored(key)["spec"] = {**VIEW, "statement": "SELECT 2 AS A"}
+    for _ in range(2):
+        assert not await rig.reconcile(key)
+        assert "account rejects CREATE OR ALTER VIEW" in rig.sync_error(key)
+    assert "freehold.dev/confirm" in rig.sync_error(key)
+    assert "Updated" not in dict(rig.events)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("old", "new", "refusal"),
+    [
+        ("OBJECT(city STRING)", "OBJECT(zip INT, city STRING)", ""),
+        ("MAP(STRING, ARRAY(OBJECT(a INT, b DATE)))", "MAP(STRING, ARRAY(OBJECT(b DATE, a LONG)))", ""),
+        ("OBJECT(city STRING)", "OBJECT(town STRING)", "DestructiveChange"),
+        ("OBJECT(city STRING)", "OBJECT(city STRING, zip INT NOT NULL)", "DestructiveChange"),
+        ("ARRAY(LONG)", "ARRAY(INT)", "DestructiveChange"),
+    ],
+)
+async def test_structured_iceberg_column_changes_unless_it_loses_data(
+    rig: ReconcilerRig, old: str, new: str, refusal: str
+) -> None:
+    table = {**X, "catalogType": "MANAGED", "externalVolume": "SNOWFLAKE_MANAGED"}
+    await converge(rig, "IcebergTable", {**table, "columns": [{"name": "A", "type": old}]})
+    key = Key("IcebergTable", "n", "x")
+    rig.stored(key)["spec"]["columns"] = [{"name": "A", "type": new}]
+    written = await rig.reconcile(key)
+    assert rig.sync_error(key).partition(":")[0] == refusal
+    assert [each.partition(" SET DATA TYPE ")[2] for each in written] == ([] if refusal else [new])

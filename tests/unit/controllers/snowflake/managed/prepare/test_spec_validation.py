@@ -10,6 +10,7 @@ from freehold.api.reasons import Reason
 from freehold.kube.objects import Object
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.context import ManagedResource
+from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.fakes.stub_kinds import TASK
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
@@ -44,3 +45,26 @@ async def test_invalid_table_name_is_reported_before_claiming(tenant: MemoryTena
     # An exception that the worker would log as "reconcile failed" fails the test here.
     await tenant.expect_reason(warehouse, "ValidationFailed")
     assert tenant.claims == []
+
+
+HYBRID = {"objectTypePlural": "HYBRID TABLES", "inDatabase": "D"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [
+        *(
+            ("GrantPrivilegesToAccountRole", {"privileges": ["SELECT"], "onSchemaObject": {each: HYBRID}})
+            for each in ("all", "future", "inherited")
+        ),
+        *(("GrantOwnership", {each: HYBRID}) for each in ("all", "future")),
+        ("RoleAccess", {"objects": [{"type": "HYBRID TABLE", "name": "D.S.*", "privileges": ["SELECT"]}]}),
+    ],
+)
+async def test_bulk_grant_on_hybrid_tables_is_rejected_with_the_type_to_use(kind: str, spec: dict[str, Any]) -> None:
+    account = ReconcilerRig(["CREATE ROLE R"])
+    grantee = "roleName" if kind == "RoleAccess" else "accountRole"
+    key = account.apply(kind, "x", {grantee: "A", **spec})
+    assert await account.reconcile(key) == []
+    assert account.sync_error(key).startswith("ValidationFailed")
+    assert "use TABLE" in account.sync_error(key)

@@ -23,7 +23,8 @@ from freehold_cli.yaml_documents import ManifestError, parse_documents
 
 _KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _KUSTOMIZE_GROUP = "kustomize.config.k8s.io/"
-_PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources", "components"})
+_PLAIN_FIELDS = frozenset({"apiVersion", "kind", "metadata", "namespace", "resources", "components", "sortOptions"})
+"""The fields that need no other program. A plan does not depend on the order, so `sortOptions` is ignored."""
 _INPUT_FIELDS = ("resources", "bases", "components", "patches")
 _BUILD_COMMANDS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _SUFFIXES = (".yaml", ".yml", ".json")

@@ -18,7 +18,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_cli.importers import migration, names, specs
-from freehold_cli.importers.references import Linker, Node
+from freehold_cli.importers.references import Linker, Node, kinds_to_apply_first
 from freehold_cli.importers.requirements import Requirements, requirements
 from freehold_cli.importers.result import (
     Group,
@@ -41,6 +41,8 @@ _COMPONENT_COMMENT = (
     "disables and revokes nothing. When all resources are Ready, delete this folder and the line `components` in "
     f"../{KUSTOMIZATION}."
 )
+_SETUP_KINDS = ("Namespace", "ProviderConfig")
+"""Kinds that must stay first if the reader adds them to the folder."""
 _MAX_SPEC_BYTES = 1_000_000
 """The API server stores an object of at most 1.5 MiB, including its status and managed fields."""
 _GROUP_BY_TYPE: Mapping[str, Callable[..., Group]] = {
@@ -131,7 +133,7 @@ def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
             secrets[each.name].add(each.key)
     needs = requirements([each.request for each in entries])
     files = _join_documents(documents, options.layout)
-    files[KUSTOMIZATION] = _kustomization(list(files), options)
+    files[KUSTOMIZATION] = _kustomization(list(files), kinds_to_apply_first(nodes), options)
     requirements_path = KUSTOMIZATION
     if not options.observe:
         # The lists are needed only once, so they are deleted with the component.
@@ -265,10 +267,14 @@ def _document(entry: _Entry, node: Node, linker: Linker, options: RenderOptions)
     return "".join(map(format_comment, notes)) + format_document(manifest, expanded=["spec"])
 
 
-def _kustomization(paths: Sequence[str], options: RenderOptions) -> str:
+def _kustomization(paths: Sequence[str], first_kinds: Sequence[str], options: RenderOptions) -> str:
     namespace = {"namespace": options.namespace} if options.namespace else {}
     document = {"apiVersion": "kustomize.config.k8s.io/v1beta1", "kind": "Kustomization", **namespace}
     text = format_document(document)
     if not options.observe:
         text += f"components: [{COMPONENT}]  # While this is listed, deleting a manifest leaves all access in place.\n"
+    if first_kinds:
+        order = {"order": "legacy", "legacySortOptions": {"orderFirst": [*_SETUP_KINDS, *first_kinds]}}
+        text += format_comment("The webhook can check a resource only after those that it refers to.")
+        text += format_document({"sortOptions": order}, expanded=["sortOptions"])
     return text + format_document({"resources": paths}, expanded=["resources"])

@@ -19,12 +19,13 @@ from freehold.snowflake.model.touched import name_attributes
 
 @dataclass(eq=False)
 class Node:
-    """A resource, with the resources that it waits for. `parts` is empty if it manages no object."""
+    """A resource, the resources that it waits for and all kinds that it refers to. A binding has no `parts`."""
 
     kind: Kind
     name: str
     parts: tuple[str, ...]
     dependencies: set[Node] = field(default_factory=set)
+    referenced_kinds: set[str] = field(default_factory=set)
 
     def depends_on(self, other: Node) -> bool:
         """Return True if this is `other`, or waits for it directly or indirectly."""
@@ -72,6 +73,7 @@ class Linker:
             if not found or len(found) < len(texts) or any(_closes_cycle(node, each, waits) for each in found):
                 continue
             node.dependencies.update(found if waits else ())
+            node.referenced_kinds.update(each.kind.name for each in found)
             has_kind = issubclass(nested_model(fields[attribute].annotation) or Model, ReferenceWithKind)
             references = [({"kind": each.kind.name} if has_kind else {}) | {"name": each.name} for each in found]
             linked[fields[attribute].alias or attribute] = references if isinstance(value, list) else references[0]
@@ -91,6 +93,23 @@ class Linker:
                 if isinstance(declared.type, str) or declared.type_in(model) == found.kind.securable:
                     return found
         return None
+
+
+def kinds_to_apply_first(nodes: Iterable[Node]) -> list[str]:
+    """Return the referenced kinds, each after those that it refers to. In a cycle, the order of the nodes decides.
+
+    The list is empty if the alphabetical order, which kustomize uses by default, has the same effect.
+    """
+    needs = defaultdict[str, set[str]](set)
+    for each in nodes:
+        needs[each.kind.name] |= each.referenced_kinds - {each.kind.name}
+    if all(other < kind for kind, others in needs.items() for other in others):
+        return []
+    pending, ordered = [kind for kind in needs if any(kind in others for others in needs.values())], list[str]()
+    while pending:
+        ordered.append(next((kind for kind in pending if needs[kind].isdisjoint(pending)), pending[0]))
+        pending.remove(ordered[-1])
+    return ordered
 
 
 def _closes_cycle(node: Node, target: Node, waits: bool) -> bool:

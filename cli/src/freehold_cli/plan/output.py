@@ -116,6 +116,13 @@ class PlanEntry:
         return any(isinstance(each, Dropped | Disabled | Revoked) for each in self.effects)
 
     @property
+    def removes_orphan_policy(self) -> bool:
+        """True if the resource stays, and no longer has `deletionPolicy: Orphan`."""
+        if self.before is None or self.after is None:
+            return False
+        return self.before.get("deletionPolicy") == "Orphan" and self.after.get("deletionPolicy") != "Orphan"
+
+    @property
     def is_unrelated(self) -> bool:
         """True if the apply changes neither the resource nor its object."""
         return self.action is PlanAction.NONE and not self.edited
@@ -198,11 +205,12 @@ class AccessChange:
     """One line of the change in effective access. Its texts contain names from the account.
 
     Attributes:
-        risk: GAINS_ACCESS or LOSES_ACCESS. None if a grant changes, but the effective access does not.
+        risk: GAINS_ACCESS or LOSES_ACCESS. None if a grant or a resource changes, but the effective access does not.
         subject: The role, user or share, such as `ANALYST`.
         users: The sorted users who are affected through the subject, if it is a role.
         summary: The change, such as `reads SHOP.PAYROLL: 9 tables, and future ones`.
         privileges: Each privilege with its object, such as `SELECT ON TABLE SHOP.PAYROLL.SALARIES`.
+        retained_users, retained_grants: The numbers of enabled users and of grants that a deleted resource leaves.
     """
 
     risk: Risk | None
@@ -210,6 +218,8 @@ class AccessChange:
     users: tuple[str, ...]
     summary: str
     privileges: tuple[str, ...] = ()
+    retained_users: int = 0
+    retained_grants: int = 0
 
     def to_json(self) -> dict[str, Any]:
         """Return the change in the format of `--output json`."""

@@ -15,6 +15,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.manifests import apply_manifest
 from freehold_cli.plan import postgres
+from freehold_cli.plan.access.retained import RetainedAccess
 from freehold_cli.plan.access.section import plan_access
 from freehold_cli.plan.cluster import PlanApi
 from freehold_cli.plan.manifests import UNPREDICTABLE, overlay_secrets, plan_unread_kind
@@ -81,11 +82,13 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
         changed = await plan.select_changed(manifests, base, deleted)
         manifests = {key: each for key, each in manifests.items() if key in changed}
     denied = {*request.rejected, *(each.resource for each in configs.entries if each.action is PlanAction.DENY)}
+    retained = RetainedAccess.before(run, request.declared, deleted)
     planned = await plan.plan(manifests, deleted, denied, request.declared)
     entries = [*configs.entries, *with_delay_notes(planned, limited, now)]
     unknowns += _find_unknown_deletions(removed, configs.assumed)
 
     access, access_unknowns = await plan_access(snowflake, run, entries, request.progress)
+    access += await retained.find(entries)
     entries += (entry for each in removed if each.kind not in KINDS for entry in _plan_custom_deletion(each))
     return Plan(entries, warnings, [*unknowns, *plan.unknowns, *access_unknowns], access)
 

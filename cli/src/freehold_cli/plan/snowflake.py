@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from freehold.admission.checks import change_warnings
 from freehold.admission.result import Cause, Finding, Severity
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
@@ -378,7 +379,10 @@ class SnowflakePlan:
         reconciled = Reconciled(
             stored, resource, self._scheduler.outcomes[key], run.recorded(resource), events, self._find_moved(key)
         )
-        entry = reconciled.to_entry(self._notes[key])
+        notes = list(self._notes[key])
+        if reconciled.recorded.statements and key in self._stored and not resource.deleting:
+            notes += change_warnings(KINDS[key.kind], resource)
+        entry = reconciled.to_entry(notes)
         entry = replace(
             entry, before=stored.spec if stored else None, after=None if resource.deleting else resource.spec
         )

@@ -32,6 +32,7 @@ from freehold.custom_kind import CustomKind
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import name_warnings
 from freehold.snowflake.planner import diff, validation
@@ -135,8 +136,27 @@ def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:
     kind, spec = subject.kind, subject.spec
     if isinstance(kind, CustomKind):
         yield from map(warning, (*(name_warnings(spec) if kind.uses_provider else ()), *kind.warnings(spec)))
-    else:
+    elif not _describes_existing_object(subject):
         yield from map(warning, diff.spec_warnings(kind, spec))
+
+
+def _describes_existing_object(subject: SnowflakeSubject) -> bool:
+    """Return True if a request adopts or observes an object, or changes only the policies of such a resource.
+
+    Its names and settings are then those in Snowflake, and not a mistake.
+    """
+    old = subject.old or subject
+    if subject.spec.management_policies.expects_new_object and old.spec.management_policies.expects_new_object:
+        return False
+    policies = {"deletion_policy": old.spec.deletion_policy, "management_policies": old.spec.management_policies}
+    return dict(subject.spec) | policies == dict(old.spec)
+
+
+def change_warnings(kind: Kind, resource: Object) -> tuple[str, ...]:
+    """Return the warnings about a spec for which statements are sent, even if it was meant to adopt an object."""
+    with suppress(ValueError):
+        return diff.spec_warnings(kind, resource.parsed(kind.spec))
+    return ()
 
 
 async def names_valid(subject: SnowflakeSubject) -> AsyncIterator[Finding]:

@@ -6,6 +6,7 @@ import json
 import re
 import shlex
 import subprocess
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
@@ -32,6 +33,42 @@ def shell(tenant: Tenant, folder: Path, script: str) -> str:
     )
     assert result.returncode == 0, f"{script}\n{result.stdout}\n{result.stderr}\n{tenant.describe()}"
     return result.stdout
+
+
+def edit_file(folder: Path, diff: str) -> None:
+    """Apply a diff of adjacent lines, whose first line is a comment with the path of the file."""
+    comment, *lines = diff.splitlines(keepends=True)
+    file = folder / comment.removeprefix("#").strip()
+    old, new = ("".join(each[1:] for each in lines if each.startswith(sign)) for sign in "-+")
+    assert file.read_text().count(old) == 1, file.read_text()
+    file.write_text(file.read_text().replace(old, new))
+
+
+def run_take_over(tenant: Tenant, folder: Path, wrapper: str, blocks: Sequence[tuple[str, str]]) -> None:
+    """Run the last step of the guide for an existing account, and check its output and the account."""
+    guide, printed = " ".join((DOCS / "guides/existing-account.md").read_text().split()), list[str]()
+    for language, block in blocks:
+        text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {tenant.namespace}", block)
+        if language == "diff":
+            edit_file(folder, text)
+        else:
+            printed.append(" ".join(shell(tenant, folder, wrapper + text).split()))
+    _returned, plan, _applied, missed, complete = printed
+    assert re.fullmatch(r"Plan: no changes; deletionPolicy Orphan is removed from \d+ resources\.", plan), plan
+    assert f"JANE is still named by RoleAccess {tenant.namespace}/analyst; remove the user at manifests/roles" in missed
+    assert "is still named" not in complete
+
+    sql = partial(tenant.emulator.sql, account=EXISTING_ACCOUNT)
+
+    def roles(user: str) -> list[str]:
+        return [each["role"] for each in sql(f"SHOW GRANTS TO USER {user}")]
+
+    wait_until(lambda: roles("JANE") == ["ACCOUNTADMIN"], DEADLINE, "the revocation")
+    assert roles("JOE") == ["ANALYST"]
+    assert [each["name"] for each in sql("SHOW USERS") if str(each["disabled"]).lower() == "true"] == ["JANE"]
+    others = 'It still has 1 role that no resource declares: "ACCOUNTADMIN"'
+    assert others in guide
+    wait_until(lambda: any(others in note for _, note in tenant.events("jane")), DEADLINE, "the Event")
 
 
 def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, name: str, tmp_path: Path) -> None:
@@ -82,7 +119,9 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
     hosts = f"--allowed-hosts={emulator.host}:{emulator.port}"
     wrapper = f'freehold() {{ command freehold "$@" {hosts} || [ "$1 $?" = "plan 2" ]; }}\n'
     since, printed = emulator.sequence, list[str]()
-    for language, block in fenced_blocks(DOCS / "guides/existing-account.md"):
+    blocks = list(fenced_blocks(DOCS / "guides/existing-account.md"))
+    last_step = [language for language, _ in blocks].index("diff")
+    for language, block in blocks[:last_step]:
         text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {namespace}", block)
         if language == "sql":
             for statement in text.splitlines():
@@ -95,10 +134,15 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
 
     _allowed, _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
     assert re.search(r"^Plan: \d+ to adopt\.$", plan, re.MULTILINE), plan
-    assert [each.split() for each in unmanaged.splitlines()[1:]] == [["TABLE", "SHOP.RAW.ORDERS", "SYSADMIN"]]
+    left = [[each.split() for each in table.splitlines()[1:]] for table in unmanaged.split("\n\n")]
+    assert left == [[["TABLE", "SHOP.RAW.ORDERS", "SYSADMIN"]], [["USER", "JANE", "USAGE", "ROLE", "ACCOUNTADMIN"]]]
     assert f"USER JANE  [RoleAccess {namespace}/analyst]" in access
     received = emulator.statements(since=since)
     assert not [each.text for each in received if each.account == EXISTING_ACCOUNT and not each.is_read_only]
+
+    # The reader has backed out, and returns with step 5.
+    apply = next(each for each in blocks if each[1].startswith("kubectl apply"))
+    run_take_over(empty_tenant, tmp_path, wrapper, [apply, *blocks[last_step:]])
 
 
 def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant, tmp_path: Path) -> None:

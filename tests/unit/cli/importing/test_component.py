@@ -14,6 +14,8 @@ from freehold_cli.main import app
 from tests.harness.imported import build_folder
 from tests.harness.terraform import RESOURCES, run_import
 
+pytestmark = pytest.mark.slow
+
 ADDED = """\
 ---
 {apiVersion: snowflake.freehold.dev/v1alpha1, kind: ProviderConfig, metadata: {name: p}, spec: {user: U}}

@@ -88,6 +88,7 @@ class Review:
         """One line with the risks and the counts. It contains no text from a manifest or the account."""
         risks = [self._count_grantees(Risk.GAINS_ACCESS, "gain"), self._count_grantees(Risk.LOSES_ACCESS, "lose")]
         risks += (text for risk, text in _HEADLINES.items() if self.risky(risk))
+        risks.append(self._count_retained())
         counts = Counter(each.action for each in self.plan.entries)
         changes = [f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change]
         parts = [", ".join(filter(None, risks)), ", ".join(changes)]
@@ -96,6 +97,8 @@ class Review:
             parts.append("no changes")
         if retained := sum(each.is_retained for each in self.plan.entries):
             parts.append(f"{retained} deleted, but retained in Snowflake")
+        if count := sum(each.removes_orphan_policy for each in self.plan.entries):
+            parts.append(f"deletionPolicy Orphan is removed from {pluralize(count, 'resource')}")
         if partly:
             parts.append(f"{len(self.denied)} denied, with {partly} still applied in part")
         elif self.denied:
@@ -103,6 +106,14 @@ class Review:
         if self.unknowns:
             parts.append("some effects are not known")
         return "; ".join(filter(None, parts))
+
+    def _count_retained(self) -> str:
+        counts = {
+            "deleted user": sum(each.retained_users for each in self.access),
+            "grant": sum(each.retained_grants for each in self.access),
+        }
+        counted = [pluralize(count, noun) for noun, count in counts.items() if count]
+        return f"access is retained for {' and '.join(counted)}" if counted else ""
 
     def _count_grantees(self, risk: Risk, verb: str) -> str:
         changes = [each for each in self.access if each.risk is risk]

@@ -293,10 +293,13 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             )
         self.report_notice(ACCESS_IGNORED, Reason.OWNERSHIP_NOT_VERIFIED, message)
 
-    def report_notice(self, type_: str, reason: Reason, message: str) -> None:
+    def report_notice(self, type_: str, reason: Reason, message: str, *, suppress_event: bool = False) -> None:
         """Set one of `NOTICES`, or remove it if the message is empty. Otherwise it keeps its value."""
         self._notices.pop(type_, None)
-        self._notices |= self.warning_condition(type_, reason, message)
+        if message and suppress_event:
+            self._notices[type_] = ConditionUpdate("True", reason, message)
+        else:
+            self._notices |= self.warning_condition(type_, reason, message)
 
     def report_pending_revokes(self, grants: Sequence[str], cause: str) -> None:
         """Set the RevokePending condition to the first cause. If this is not called, the condition is removed."""

@@ -1,4 +1,4 @@
-"""The search for the undeclared grants of a role, with the listings and the claims that a controller has."""
+"""The search for the undeclared grants of a role or a user, with the listings and the claims that a controller has."""
 
 from __future__ import annotations
 
@@ -9,9 +9,13 @@ from dataclasses import dataclass
 from freehold.admission.grant_rules import ClusterRules, grantee_identity, rule_of
 from freehold.api.reasons import Blocked
 from freehold.base.identity import Identity, Name
+from freehold.base.text import pluralize
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.store import parse_claim
 from freehold.kube.objects import Object
+from freehold.snowflake.access.held import Principal, parse_held
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.kinds.common.grant_rows import show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import RoleSpec
@@ -22,6 +26,7 @@ from freehold.snowflake.planner.grants.undeclared import MayName, RoleGrants, Un
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.external import ExternalClient
 
 
 def _is_rule(claim: ClaimSpec) -> bool:
@@ -135,3 +140,35 @@ async def find_drop_blocker(deps: Dependencies, managed: ManagedResource, parts:
     search = await RoleSearch.start(deps, managed, parts)
     found = await search.find(await search.list_grants(("Report",)))
     return check_drop(found, await search.name_filter())
+
+
+async def describe_roles(deps: Dependencies, managed: ManagedResource, client: ExternalClient, user: Identity) -> str:
+    """Return sentences that list the roles of the client's user, whose claim has this identity.
+
+    A failed listing is reported in them, so that it does not hold up the deletion.
+    """
+    # The claims are read first. Otherwise a role that is revoked meanwhile would count as undeclared.
+    followers = (each for each in deps.claim_index.followers_of(user).values() if not each.released)
+    declared = {Principal(each.namespace_class, each.parts) for follower in followers for each in follower.objects}
+    grantee = Principal(user.namespace_class, client.target.parts)
+    query = show_grants_to(grantee.part)
+    try:
+        rows = await client.query(query)
+    except SnowflakeError:
+        return f"Its roles could not be listed. Run {query.text}."
+    roles = {role for row in rows if (role := parse_held(grantee, row).granted_role)}
+    cluster = ClusterRules(deps.store, deps.getter_for(managed.key), deps.policy, user.account, managed.object)
+    may_name, sentences = await cluster.name_filter(), list[str]()
+    if others := roles - declared:
+        count = pluralize(len(others), "role")
+        sentences.append(f"It still has {count} that no resource declares: {_format_roles(others, may_name)}.")
+    if claimed := roles & declared:
+        sentences.append(f"Other resources manage its membership in {_format_roles(claimed, may_name)}.")
+    return " ".join(sentences) or "It has no roles."
+
+
+def _format_roles(roles: Collection[Principal], may_name: MayName) -> str:
+    names = [str(Name(each.parts)) for each in sorted(roles) if may_name(*each)]
+    if hidden := len(roles) - len(names):
+        names.append(f"{hidden:,} that this namespace may not name")
+    return ", ".join(names)

@@ -9,9 +9,10 @@ from contextlib import suppress
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Name
 from freehold.claims.model import Claim, ClaimSpec, Holder
-from freehold.snowflake.access.held import HeldGrant
+from freehold.kube.objects import Key
+from freehold.snowflake.access.held import HeldGrant, Principal
 from freehold.snowflake.kinds.grants.access_entries import Inventory, Parts, Selector, parse_entry
-from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grantee
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, ROLE_TYPES, Grantee
 from freehold.snowflake.planner.grants.rule import parse_rule, selectors_on
 from freehold.snowflake.sql import bindings
 
@@ -23,6 +24,7 @@ class Coverage:
         # Ownership has one claim whichever role is the owner, so its grantee is None.
         self._selectors: defaultdict[tuple[Grantee | None, Parts], list[tuple[Selector, ClaimSpec]]] = defaultdict(list)
         self._role_access: defaultdict[Grantee, set[str]] = defaultdict(set)
+        self._rules: list[tuple[Grantee, Selector, ClaimSpec]] = []
         for claim in (each.spec for each in claims if each.spec.held):
             # A claim from a newer release may name a type that is not known.
             with suppress(InvalidName, KeyError):
@@ -30,6 +32,8 @@ class Coverage:
                 for each in selectors:
                     owner = None if OWNERSHIP in each.privileges else grantee
                     self._selectors[owner, each.prefix].append((each, claim))
+                    if grantee:
+                        self._rules.append((grantee, each, claim))
                 if entry := parse_entry(claim.identity.identity.name):
                     self._role_access[Grantee.role(entry.role)].add(claim.holder.namespaced_name)
 
@@ -44,6 +48,20 @@ class Coverage:
         found = declaring or [claim for _, claim in selecting if _is_later(held, claim)]
         unique = {each.holder.key: each.holder for each in found}
         return [unique[key] for key in sorted(unique)]
+
+    def find_listings(self) -> tuple[set[Principal], set[Principal]]:
+        """Return the grantees whose grants, and the roles whose members, include all grants that a rule selects."""
+        grantees, roles = set[Principal](), set[Principal]()
+        for grantee, selector, _ in self._rules:
+            if selector.type in ROLE_TYPES:
+                roles.add(Principal.role(selector.parts))
+            else:
+                grantees.add(Principal(*grantee))
+        return grantees, roles
+
+    def find_granting(self, grantee: Grantee) -> list[Key]:
+        """Return the sorted resources that grant anything to a grantee."""
+        return sorted({claim.holder.resource_key for to, _, claim in self._rules if to == grantee})
 
     def count_role_access(self, role: Grantee) -> int:
         """Return the number of RoleAccess resources that a role has."""

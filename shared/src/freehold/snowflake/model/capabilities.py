@@ -594,11 +594,13 @@ class Disabling:
         field: The boolean field that shows and sets the state. The next resource applies or resets it.
         value: The field's value while the object is disabled.
         statement: Builds the statement that sets the field to that value.
+        has_roles: Roles can be granted to the object. The Event lists those that it still has.
     """
 
     field: str
     value: bool = True
     statement: Callable[[Target], Sql]
+    has_roles: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -44,6 +44,9 @@ from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.status import ObjectResult
 from freehold_controllers.snowflake.managed.undeclared import RoleSearch, choose_login
 
+_ADOPTION_PERIOD = timedelta(minutes=10)
+"""Time after the adoption of a role in which the resources that declare its grants may not have been applied yet."""
+
 
 @dataclass(frozen=True, slots=True)
 class RolePlan(ObjectPlan):
@@ -125,7 +128,12 @@ class _ObservedRole:
         """Set or remove the UndeclaredGrants condition."""
         note = format_note(found, await self.search.name_filter(), revokes.next_time)
         reason = Reason.LISTING_INCOMPLETE if found.problem else Reason.NOT_DECLARED
-        self.ctx.writer.report_notice(UNDECLARED_GRANTS, reason, note)
+        is_expected = self._is_newly_adopted() and not (found.problem or revokes.next_time)
+        self.ctx.writer.report_notice(UNDECLARED_GRANTS, reason, note, suppress_event=is_expected)
+
+    def _is_newly_adopted(self) -> bool:
+        proofs = filter(None, (each.spec.ownership for each in self.held.handles))
+        return any(each.origin == "adopted" and self.ctx.deps.now < each.time + _ADOPTION_PERIOD for each in proofs)
 
     async def converge(self, handle: ClaimHandle, found: Undeclared) -> Undeclared:
         """Revoke the grants that are due, and return those that are left. Raise `ReconcileError` if that fails."""

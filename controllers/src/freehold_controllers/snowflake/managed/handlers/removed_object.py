@@ -15,7 +15,7 @@ from freehold.snowflake.planner.decide_deletion import decide_deletion
 from freehold.snowflake.planner.decide_rename import is_owned
 from freehold.snowflake.planner.state import Absence, Disable, Drop, ReconcileInput, RecordOwnership, Release
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.snowflake.managed import drop, rename, update
+from freehold_controllers.snowflake.managed import drop, rename, undeclared, update
 from freehold_controllers.snowflake.managed.create import record_ownership, with_ownership_details
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
@@ -72,12 +72,24 @@ class RemovedObject:
                         return outcome
                     state, dropped = outcome, handle.spec.lifecycle.dropping
                 case Disable() as decision, Observation() as observed:
-                    return await drop.disable(deps, handle, client, inputs, observed, decision)
+                    release = await drop.disable(deps, handle, client, inputs, observed, decision)
+                    return await self._with_roles(client, release)
                 case ((Release() | Blocked() as result), _):
                     if not dropped:
                         await rename.check_not_renaming(deps, managed, handle.spec)
+                    if isinstance(result, Release) and (result.retained or inputs.renamed_to):
+                        return await self._with_roles(client, result)
                     return result
         return Blocked(Reason.DELETING, f"{inputs} keeps changing during the deletion")
+
+    async def _with_roles(self, client: ExternalClient, release: Release) -> Release:
+        """Add the roles of an object that is kept to the message, if its kind has roles."""
+        removed, disable = self.removed, client.kind.drop.disable
+        if disable is None or not disable.has_roles:
+            return release
+        identity = removed.handle.spec.identity.identity
+        roles = await undeclared.describe_roles(removed.deps, removed.managed, client, identity)
+        return replace(release, message=f"{release.message} {roles}")
 
     async def _locate(
         self, client: ExternalClient, state: Observation | Absence

@@ -383,7 +383,9 @@ USER = ObjectKind(
         overlap=Overlap(field="rsaPublicKeyValue", spare="rsaPublicKey2Value", period=_key_grace_period),
     ),
     drop=DropOptions(
-        disable=Disabling(field="disabled", statement=lambda user: user.alter(sql.keywords("SET DISABLED = TRUE")))
+        disable=Disabling(
+            field="disabled", statement=lambda user: user.alter(sql.keywords("SET DISABLED = TRUE")), has_roles=True
+        )
     ),
     adoption=Adoption(check=_adoption_blocker),
     lockout=Lockout(breaks_login=_breaks_login, review=_review),

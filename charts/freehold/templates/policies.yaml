@@ -169,10 +169,13 @@ spec:
     - expression: >-
         !(request.userInfo.username in {{ include "freehold.controllers" . }})
         || request.userInfo.username in {{ include "freehold.users" (dict "root" . "components" (list "account")) }}
-        || (object.?status.orValue({}).all(field, field == 'recentDrops'
+        || (object.?status.orValue({}).all(field, field in ['recentDrops', 'initialValues']
               || object.status[?field] == oldObject.?status[?field])
-            && oldObject.?status.orValue({}).all(field, field == 'recentDrops' || field in object.?status.orValue({})))
-      message: controllers other than the account controller can write only status.recentDrops of a ProviderConfig
+            && oldObject.?status.orValue({}).all(field, field in ['recentDrops', 'initialValues']
+              || field in object.?status.orValue({})))
+      message: >-
+        controllers other than the account controller can write only status.recentDrops and status.initialValues
+        of a ProviderConfig
       reason: Forbidden
     - expression: >-
         request.userInfo.username in {{ include "freehold.users" (dict "root" . "components" (list "account")) }}

@@ -56,6 +56,9 @@ DEFINITIONS = ResourceType(
 )
 
 
+_USER_COLUMNS = ("login_name", "has_password")
+
+
 class ProcessCrashed(Exception):
     """Simulates a crash of the controller process."""
 
@@ -262,6 +265,8 @@ class MemorySnowflake(SnowflakeClient):
             return Observation(dict(row), dict(self.parameters), {}, cached=True)
         self.observations += 1
         row = self.rows.get(target.parts[-1])
+        if row and kind.name != "User":
+            row = {column: value for column, value in row.items() if column not in _USER_COLUMNS}
         return Observation(dict(row), dict(self.parameters), {}, kind.unreadable_reason(row)) if row else None
 
     async def add_details(

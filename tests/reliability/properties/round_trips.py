@@ -97,13 +97,8 @@ class RoundTripRunner:
     _existing: dict[frozenset[str], ImportResult] = field(default_factory=dict)
 
     async def run_sample(self, env: PropertyEnvironment, kind: Kind) -> None:
-        """Run the round trip of a kind's sample. An object that other samples refer to gets another name."""
-        tree = prerequisites.sample_fields(kind.name)
-        if kind.name in prerequisites.referenced_kinds():
-            # A base spec has other values for the fields that must be unique.
-            other = prerequisites.base_specs(kind.name, ["name"])[0] if kind.create.unique_fields else tree
-            tree = {**other, "name": f"{tree['name']}_COPY"}
-        await self._run(env, kind, tree, "the sample")
+        """Run the round trip of a kind's sample."""
+        await self._run(env, kind, prerequisites.unique_sample(kind), "the sample")
 
     async def run_random(self, env: PropertyEnvironment, kind: Kind, seed: str, wanted: Sequence[str]) -> None:
         """Run the round trip of a random spec. The same arguments produce the same spec."""

@@ -49,7 +49,16 @@ async def open_scope(login: Login, selection: Selection, claims: Sequence[Claim]
         inventory = Inventory(reader, progress)
         claimed = await read_claimed(reader, inventory, claims, await _find_registry(login))
         try:
-            yield ImportScope(reader, selection, inventory, progress, claimed, login.provider_role, login.provider_user)
+            yield ImportScope(
+                reader,
+                selection,
+                inventory,
+                progress,
+                claimed,
+                login.provider_role,
+                login.provider_user,
+                login.harmless,
+            )
         except NothingSelected as error:
             raise console.fail(str(error), console.EXIT_USAGE) from error
 

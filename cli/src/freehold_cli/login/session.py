@@ -7,7 +7,7 @@ import base64
 import os
 from collections.abc import AsyncIterator, Iterable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -28,7 +28,8 @@ from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SecretNotFound, SnowflakeError
 from freehold.snowflake.client.rate_limiter import RateLimiter, RateLimits, strictest_limits
 from freehold.snowflake.client.settings import ConnectionSettings
-from freehold.snowflake.provider.config import PROVIDER_CONFIG, RateLimit, RateLimitSettings
+from freehold.snowflake.model.unknown_properties import HarmlessValues
+from freehold.snowflake.provider.config import PROVIDER_CONFIG, RateLimit, RateLimitSettings, harmless_values
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold_cli import console
@@ -59,6 +60,7 @@ class Login:
         provider_role, provider_user: The role and the user of the ProviderConfig that the manifests will use. None if
             they are not known.
         permissions: The permissions that this ProviderConfig gives to the manifests. None if it is not known.
+        harmless: The values of unknown properties that it accepts.
     """
 
     reader: AccountReader
@@ -67,6 +69,7 @@ class Login:
     provider_role: str | None = None
     provider_user: str | None = None
     permissions: Permissions | None = None
+    harmless: HarmlessValues = field(default_factory=HarmlessValues)
 
 
 @asynccontextmanager
@@ -127,8 +130,9 @@ def _with_provider_details(login: Login, config: Object | None, options: LoginOp
     user = session.user if provider and USER_VARIABLE not in os.environ else None
     is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
     role = (provider and provider.role) or verified.get("role") or (session.role if is_default_role else None)
-    permissions = _permissions(config, namespace, role) if config and (provider or verified) else None
-    return replace(login, provider_role=role, provider_user=user or verified.get("user"), permissions=permissions)
+    if config and (provider or verified):
+        login = replace(login, permissions=_permissions(config, namespace, role), harmless=harmless_values(config))
+    return replace(login, provider_role=role, provider_user=user or verified.get("user"))
 
 
 def _permissions(config: Object, namespace: str | None, role: str | None) -> Permissions | None:

@@ -166,6 +166,8 @@ class Reconciled:
         yield from (_format_event(each) for each in self.events if each.reason in _NOTE_EVENTS)
         if self.outcome.writer and not self.resource.deleting:
             yield from (each.message for each in get_conditions(self.outcome.writer.resource) if each.type in NOTICES)
+            if unknown := self.outcome.writer.unknown_properties:
+                yield f"it has properties that Freehold does not manage: {', '.join(unknown)}"
 
 
 def with_order_notes(entries: Sequence[PlanEntry]) -> Iterator[PlanEntry]:

@@ -65,9 +65,9 @@ def controller_rules(
 
     It reads the kinds that it depends on, patches the finalizers and status of its own kinds, and manages Claims.
 
-    The account controller verifies ProviderConfigs. The other controllers count their DROPs in the ProviderConfig
-    status, and an admission policy denies them the rest of it. A CRD is read before each DROP, because nothing is
-    dropped while the CRD is being deleted. It is watched while it is missing, to detect its return.
+    The account controller verifies ProviderConfigs. The other controllers record DROPs and initial values in the
+    ProviderConfig status, and an admission policy denies them the rest of it. A CRD is read before each DROP, because
+    nothing is dropped while the CRD is being deleted. It is watched while it is missing, to detect its return.
     """
     own = [each.resource.path for each in declared if each.domain is domain]
     counted = [provider_config.path] if domain.can_read(Domain.ACCOUNT) else []

@@ -23,8 +23,10 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 
 _HASH_LENGTH = 8
+_RESET_PREFIX = "0"
+"""No `short_hash` has this character."""
 _TIME_FORMAT = "%Y%m%dT%H%M%SZ"
-_TOKEN = re.compile(r"([0-9]{8}T[0-9]{6}Z)-([a-z2-7]{8,1024})")
+_TOKEN = re.compile(r"([0-9]{8}T[0-9]{6}Z)-([a-z02-7]{8,1024})")
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _SECOND = timedelta(seconds=1)
 _MAX_CLOCK_SKEW = timedelta(minutes=5)
@@ -36,6 +38,11 @@ _MAX_USED_ENTRIES = 2000
 def short_hash(text: str) -> str:
     """Return the hash by which a token names a value, and a claim a used entry."""
     return digest(text)[:_HASH_LENGTH]
+
+
+def reset_hashes(names: Iterable[str]) -> frozenset[str]:
+    """Return the hashes by which a token allows the reset of unknown properties, whatever their values."""
+    return frozenset(_RESET_PREFIX + short_hash(each)[1:] for each in names)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +69,11 @@ class Token:
     def of(cls, annotations: Mapping[str, str]) -> Token | None:
         """Return the token in the annotations, or None if there is none or it is malformed."""
         return cls.parse(str(annotations.get(CONFIRM, "")))
+
+    @property
+    def value_hashes(self) -> frozenset[str]:
+        """The hashes that follow from a spec, which are all but the `reset_hashes`."""
+        return frozenset(each for each in self.hashes if not each.startswith(_RESET_PREFIX))
 
     def __str__(self) -> str:
         return f"{self.issued.astimezone(UTC):{_TIME_FORMAT}}-{''.join(sorted(self.hashes))}"

@@ -142,3 +142,13 @@ def _known_reason(known: Mapping[str, list[str]], message: str) -> str | None:
     return next(
         (reason for reason, patterns in known.items() for each in patterns if re.search(each, message, re.DOTALL)), None
     )
+
+
+def unique_sample(kind: Kind) -> SpecTree:
+    """Return the spec of a kind's sample. An object that other samples refer to gets another name."""
+    tree = sample_fields(kind.name)
+    if kind.name not in referenced_kinds():
+        return tree
+    # A base spec has other values for the fields that must be unique.
+    other = base_specs(kind.name, ["name"])[0] if kind.create.unique_fields else tree
+    return {**other, "name": f"{tree['name']}_COPY"}

@@ -610,7 +610,7 @@ spec:
                 description: Statements that would be sent if the controllers were not in ReadOnly mode.
               showOutput:
                 type: object
-                description: Stable columns of the object's row in the SHOW output.
+                description: Known, stable columns of the object's row in the SHOW output.
                 x-kubernetes-map-type: atomic
                 additionalProperties:
                   type: string
@@ -630,6 +630,12 @@ spec:
                 type: array
                 description: Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation.
                   Drift in them is not detected.
+              unknownProperties:
+                items:
+                  type: string
+                type: array
+                description: Properties that have a value in Snowflake and that no field manages, as of the last full observation.
+                  A statement that could reset them needs a confirmation.
               outputs:
                 type: object
                 description: Values that Snowflake generated for the object and that other systems need, such as the identity

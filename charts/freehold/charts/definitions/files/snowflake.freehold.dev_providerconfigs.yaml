@@ -607,6 +607,15 @@ spec:
                       set to a future time. Each undeclared grant that a RoleAccess revokes counts too.
                     format: int64
                 type: object
+              ignoredProperties:
+                items:
+                  maxLength: 255
+                  pattern: ^([A-Z][A-Za-z0-9]*\.)?[^A-Z]+$
+                  type: string
+                maxItems: 500
+                type: array
+                description: 'Properties that no field manages, and that are not reported and may be reset without a confirmation.
+                  Each is a lowercase name from status.unknownProperties of a resource, optionally after its kind: DynamicTable.execute_as_user.'
               registry:
                 description: Also records ownership in the account, so that each object has one owner across clusters. It
                   applies to every ProviderConfig of the account. Allowed only in a platform namespace.
@@ -889,6 +898,13 @@ spec:
                 type: array
                 description: Times at which data-holding objects were dropped in the past hour. Recorded only if spec.deletion.maxPerHour
                   is set.
+              initialValues:
+                items:
+                  type: string
+                maxItems: 500
+                type: array
+                description: Values of unknown properties that objects had right after Freehold created them, as Kind.property=hash.
+                  Such a value is not reported on any object of the kind.
               heldSecret:
                 type: string
                 description: Name of the Secret that the freehold.dev/in-use finalizer protects from deletion while it is

@@ -13,6 +13,7 @@ from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
 from freehold.snowflake.model.observation import Observation, UnrecognizedRow
 from freehold.snowflake.model.property import Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.unknown_properties import find_unknown
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.scope import LOGIN_REASON, ImportScope, describe, is_system_object
 from freehold_cli.importers.account.values import (
@@ -176,14 +177,14 @@ class ObjectImporter:
             return ImportResult(skipped=skipped, not_visible=not_visible)
         if managed_names(kind, found.spec) != (name,):
             return ImportResult(not_visible=not_visible or (f"{source}: its arguments cannot be read",))
-        if name.parts[-1] in kind.adoption.builtin_names and found.values == identity:
+        unknown = ", ".join(find_unknown(kind, found.spec, observation, self.scope.harmless))
+        if name.parts[-1] in kind.adoption.builtin_names and found.values == identity and not unknown:
             return ImportResult(skipped=(Skipped(source, SYSTEM_OBJECT),))
         self.reserved.update(reserved_hashes(self.scope, kind, target, found.spec))
         spec = {**found.values, **self.scope.use_role(owner or kind.system_role)}
         notes = (*found.notes, *["Some fields may be missing, because the role could not read them."] * bool(errors))
-        return ImportResult(
-            (ImportedResource(kind.name, name.parts, spec, notes, source=source),), not_visible=not_visible
-        )
+        resource = ImportedResource(kind.name, name.parts, spec, notes, source=source)
+        return replace(_with_unknown_properties(resource, unknown), not_visible=not_visible)
 
     def _without_claimed_bindings(
         self, kind: Kind, target: Target, found: ObservedSpec, observation: Observation
@@ -205,6 +206,19 @@ class ObjectImporter:
                 reduced = matching_spec(kind, values, observation, [*found.notes, note])
                 found = reduced if count_claimed(reduced.spec) < count_claimed(found.spec) else found
         return found
+
+
+def _with_unknown_properties(resource: ImportedResource, names: str) -> ImportResult:
+    """Return a resource with a note and a failure for the unknown properties of its object, if it has any."""
+    if not names:
+        return ImportResult((resource,))
+    note = f"The object has properties that Freehold does not manage: {names}."
+    reason = (
+        f"its manifest lacks properties that Freehold does not manage: {names}. If they do not matter, list them in "
+        "the ProviderConfig's ignoredProperties"
+    )
+    failure = Skipped(resource.source, reason, is_failure=True)
+    return ImportResult((replace(resource, notes=(*resource.notes, note)),), (failure,))
 
 
 def reserved_hashes(scope: ImportScope, kind: Kind, target: Target, spec: SnowflakeSpec) -> Iterator[str]:

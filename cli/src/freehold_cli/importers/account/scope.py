@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from freehold.base.identifiers import qualified_as_needed, with_arguments
 from freehold.base.identity import Binding, Identity, Name
@@ -11,6 +11,7 @@ from freehold.snowflake.access.held import Principal
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
+from freehold.snowflake.model.unknown_properties import HarmlessValues
 from freehold_cli.importers.account.claimed import Claimed
 from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold_cli.importers.reader import AccountReader, Progress
@@ -29,6 +30,7 @@ class ImportScope:
     Attributes:
         provider_role: The role of the ProviderConfig that will apply the manifests. None if it is not known.
         provider_user: Its user. None if it is not known.
+        harmless: The values of unknown properties that it accepts.
     """
 
     reader: AccountReader
@@ -38,6 +40,7 @@ class ImportScope:
     claimed: Claimed
     provider_role: str | None = None
     provider_user: str | None = None
+    harmless: HarmlessValues = field(default_factory=HarmlessValues)
 
     @property
     def excluded_principals(self) -> dict[Principal, str]:

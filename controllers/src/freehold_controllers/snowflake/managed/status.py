@@ -87,6 +87,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         drift: External changes by object or binding.
         applied: Hash of each field that the spec sets.
         applied_hash: Hash of `applied`. Empty until the references are resolved.
+        unknown_properties: The value for the status field of this name.
         updated: True once an update was sent.
         settled: Set before `report_success` if the reconcile leaves nothing to do. The write then sets `resync.record`.
     """
@@ -104,6 +105,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         self.applied: Mapping[str, str] = {}
         self.applied_hash = ""
         self.updated = False
+        self.unknown_properties = self.stored.unknown_properties or []
         self.settled: Settled | None = None
         self.resync = ResyncState()
         self._revoke_pending: dict[str, ConditionUpdate] = {}
@@ -129,6 +131,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """Take the name, the drift and the notices from the writer of a dry run, for the next status write."""
         self.name, self.references, self.drift = dry_run.name, dry_run.references, dry_run.drift
         self._notices, self.applied_hash = dry_run._notices, dry_run.applied_hash
+        self.unknown_properties = dry_run.unknown_properties
 
     async def write_status_of(self, dry_run: ManagedStatusWriter) -> None:
         """Write the status of a dry run that has found nothing to do. Its inputs name claims that do not exist."""
@@ -222,6 +225,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """Also report the drift found so far, and clear an outdated plan."""
         if self._deferred and self.tracked is None:
             fields["tracked_parameters"] = dict.fromkeys(self.applied, "")
+        fields["unknown_properties"] = self.unknown_properties or None
         await super().report_blocked(blocked, drift or self._format_drift(), plan=None, **fields)
 
     async def report_success(self, spec: SnowflakeSpec, login: VerifiedLogin, results: Sequence[ObjectResult]) -> None:
@@ -244,6 +248,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             "account": login.account.name,
             "show_output": self._kind.status_columns(_merge_rows(result.observed.row for result in results)) | kept,
             "plan": None,
+            "unknown_properties": self.unknown_properties or None,
             "last_handled_reconcile_now": reconcile_request(self.resource),
         }
         observations = [result.observed for result in results]

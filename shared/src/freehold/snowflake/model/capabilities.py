@@ -379,6 +379,7 @@ class ShowOptions(Part):
         required_privilege: Account privilege without which SHOW is empty, even for the owner.
         required_columns: Columns that are blank only if the role cannot read the object.
         proves_absence: A role that can see all objects gets a row for each one, so a missing row proves absence.
+        json_columns: Columns with a JSON object whose keys are properties.
     """
 
     like: bool = True
@@ -391,6 +392,7 @@ class ShowOptions(Part):
     required_privilege: str = ""
     required_columns: AbstractSet[str] = frozenset()
     proves_absence: bool = True
+    json_columns: tuple[str, ...] = ()
 
     def errors(self, _declared: Declared) -> Iterator[str]:
         if self.history and not self.like:

@@ -53,6 +53,13 @@ class CanonicalSql(str):
 class Codec:
     """Base codec: a string that is rendered as a literal and compared exactly."""
 
+    group_keys: Collection[str] = ()
+    """The keywords of the nested properties that have a field, if the value is a group."""
+
+    def group_entries(self, raw: Any, /) -> Mapping[str, object]:
+        """Return all nested properties of a group that Snowflake returned. It may raise one of `PARSE_ERRORS`."""
+        return dict(raw)
+
     def render(self, value: Any) -> Sql:
         """Render the value as SQL."""
         return sql.literal(str(value))

@@ -56,6 +56,7 @@ class PropertyGroup(ParsedCodec):
     def __init__(self, model: type[Model]) -> None:
         self._fields = {each.property.sql: each for each in spec_fields(model) if each.property.sql}
         self._declared = model.model_fields
+        self.group_keys = tuple(self._fields)
 
     def canonical(self, value: Any) -> Mapping[str, Any]:
         return {field.property.sql: field.property.codec.canonical(part) for field, part in self._set_fields(value)}

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field, fields, replace
 from datetime import timedelta
 from functools import cached_property, lru_cache, partial
@@ -66,10 +67,12 @@ from freehold.snowflake.model.observation import (
     NO_TIMESTAMP,
     PARSE_ERRORS,
     UNKNOWN,
+    NamedReader,
     Observation,
     Row,
     UnrecognizedRow,
     parse_argument_types,
+    property_name,
     select_rows,
 )
 from freehold.snowflake.model.property import (
@@ -97,6 +100,11 @@ MAX_STATUS_VALUE_BYTES = 1024
 
 SESSION_COLUMNS = frozenset({"is_default", "is_current"})
 """Columns that describe the querying session instead of the object."""
+
+_ALWAYS_IRRELEVANT = SESSION_COLUMNS | {
+    "name", "database_name", "schema_name", "owner", "owner_role_type", "created_on", "updated_on", "dropped_on",
+    "budget", "reserved",
+}  # fmt: skip
 
 S = TypeVar("S", bound=SnowflakeSpec)
 
@@ -168,6 +176,7 @@ class Kind(ABC):
     holds_data: bool = field(default=False, init=False)
     recreation_cost: str = field(default="", init=False)
     harms: tuple[Harm, ...] = field(default=(), init=False)
+    irrelevant: AbstractSet[str] = field(default=frozenset(), init=False)
     signature: Callable[[Any], Sequence[str]] | None = field(default=None, init=False)
     statement_timeout: timedelta | None = field(default=None, init=False)
     show: ShowOptions = field(default=ShowOptions(like=False, paginated=False, database_column=""), init=False)
@@ -335,12 +344,29 @@ class Kind(ABC):
         """The SHOW columns that affect neither a decision nor the status."""
         return SESSION_COLUMNS.union(self.status.volatile).difference(self.status.compared)
 
+    @cached_property
+    def _known_names(self) -> frozenset[str]:
+        managed = (name for each in self.fields for name in each.property.observed_names)
+        outputs = (each.name for each in self.status.outputs.values() if isinstance(each, NamedReader))
+        columns = (*self.status.volatile, *self.show.json_columns, self.show.database_column)
+        return frozenset(map(property_name, (*managed, *outputs, *columns, *self.irrelevant, *_ALWAYS_IRRELEVANT)))
+
+    def knows(self, name: str) -> bool:
+        """Return True if a `property_name` is managed by a field or irrelevant. A binding has no other columns."""
+        if self.has_bindings or name in self._known_names:
+            return True
+        group, _, key = name.rpartition(".")
+        return key in self._known_names or f"{group}.*" in self._known_names
+
     def status_columns(self, row: Row) -> dict[str, str]:
-        """Return the non-volatile SHOW columns as strings, for the resource status."""
+        """Return the SHOW columns for the status. An unknown one is omitted, because it may be volatile or secret."""
         return {
             key: truncate_middle(str(value), MAX_STATUS_VALUE_BYTES)
             for key, value in sorted(row.items())
-            if key not in self.status.volatile and key not in SESSION_COLUMNS and value not in (None, "", NO_TIMESTAMP)
+            if self.knows(key)
+            and key not in self.status.volatile
+            and key not in SESSION_COLUMNS
+            and value not in (None, "", NO_TIMESTAMP)
         }
 
     # --- Observation ---
@@ -382,6 +408,14 @@ class Kind(ABC):
     @cached_property
     def query_names(self) -> frozenset[str]:
         return query_names(self.queries)
+
+    @cached_property
+    def describe_queries(self) -> tuple[Query, ...]:
+        """The queries that run DESCRIBE on the object itself. A binding has none."""
+        if self.has_bindings:
+            return ()
+        target = self.target(("NAME",) * self.scope.value)
+        return tuple(each for each in self.queries if each.build(target).text.startswith(target.describe().text))
 
     def build_query(self, name: str, target: Target) -> Sql:
         """Build the detail query with the given name."""
@@ -547,6 +581,9 @@ class ObjectKind(_TypedKind[S]):
             missing objects, and makes drops count against the hourly limit.
         recreation_cost: What a recreation costs in state or money, as a clause, such as "its load history is lost".
         harms: The changes that harm other objects.
+        irrelevant: Columns and DESCRIBE rows that are no settings of their own: state, generated values, the subtype,
+            and other forms of a field's value. `group.*` covers a group. Volatile columns and outputs need no entry.
+            All others that no field reads are unknown; see `unknown_properties`.
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,
             because a reconcile ends after ten.
@@ -557,6 +594,7 @@ class ObjectKind(_TypedKind[S]):
     holds_data: bool = field()
     recreation_cost: str = ""
     harms: tuple[Harm, ...] = ()
+    irrelevant: AbstractSet[str] = frozenset()
     signature: Callable[[S], Sequence[str]] | None = None
     statement_timeout: timedelta | None = None
     show: ShowOptions = field(default_factory=ShowOptions)

@@ -137,13 +137,39 @@ FieldReader = Callable[[Observation], object]
 """Reads a field's raw value from an observation. Returns UNKNOWN if the account or depth does not provide it."""
 
 
+@dataclass(frozen=True, slots=True)
+class NamedReader:
+    """A `FieldReader` of one column or property. A kind that uses it knows that name."""
+
+    name: str
+    read: FieldReader
+
+    def __call__(self, observation: Observation) -> object:
+        return self.read(observation)
+
+
+def property_name(text: str) -> str:
+    """Return the name by which a column, a DESCRIBE row or a SQL keyword is declared and reported."""
+    return text.lower().replace(" ", "_")
+
+
+def is_blank(value: object) -> bool:
+    """Return True for the forms in which Snowflake prints the lack of a value."""
+    return value is None or value is UNKNOWN or str(value).lower() in ("", "null", "[]", "{}", "n/a")
+
+
+def is_empty(value: object) -> bool:
+    """Return True if a value is blank, or shows that a feature or a restriction is not used."""
+    return is_blank(value) or str(value).lower() in ("false", "n", "no", "off", "none", "0", "[all]")
+
+
 def column(name: str, *, missing: object = UNKNOWN) -> FieldReader:
     """Return a reader for a (lowercase) SHOW column. It returns `missing` if the account lacks the column."""
 
     def read(observation: Observation) -> object:
         return observation.row.get(name, missing)
 
-    return read
+    return NamedReader(name, read)
 
 
 def parameter_value(key: str) -> FieldReader:
@@ -189,7 +215,7 @@ def describe_column(name: str, *, missing: object = UNKNOWN) -> FieldReader:
         rows = (observation.details or {}).get(DESCRIBE_QUERY)
         return rows[0].get(name, missing) if rows else UNKNOWN
 
-    return read
+    return NamedReader(name, read)
 
 
 def describe_group(parent: str = "") -> FieldReader:
@@ -212,12 +238,16 @@ def describe_property(name: str, parent: str = "", *, missing: object = UNKNOWN)
         group = describe_group(parent)(observation)
         return group.get(name, missing) if isinstance(group, dict) else UNKNOWN
 
-    return read
+    return NamedReader(name, read)
 
 
 def null_as(replacement: object, reader: FieldReader) -> FieldReader:
     """Return a reader that replaces NULL, which DESCRIBE may also print as the string `null`."""
-    return lambda observation: replacement if (value := reader(observation)) in (None, "null") else value
+
+    def read(observation: Observation) -> object:
+        return replacement if (value := reader(observation)) in (None, "null") else value
+
+    return NamedReader(reader.name, read) if isinstance(reader, NamedReader) else read
 
 
 def region_without_group(region: str) -> str:

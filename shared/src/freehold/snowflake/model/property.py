@@ -20,7 +20,7 @@ from freehold.base import sql
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number
-from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, Observation, Unknown
+from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, NamedReader, Observation, Unknown
 
 
 class Change(Enum):
@@ -460,6 +460,18 @@ class Property:
     def managed(self) -> bool:
         """True if the field is a property that is applied and compared."""
         return bool(self.sql or self.clause or self.alter or self.diff) and not self.create_only
+
+    @property
+    def observed_names(self) -> Iterator[str]:
+        """The names of the columns, DESCRIBE rows, keys of groups and parameters that the field reads."""
+        if self.items:
+            yield from self.items.members
+        if self.observe:
+            yield from (self.sql, *self.codec.group_keys)
+            yield from (each.partition(".")[2] for each in self.source.split(", "))
+        if isinstance(self.observe, NamedReader):
+            yield self.observe.name
+        yield self.digest
 
     @property
     def sent_on_change(self) -> bool:

@@ -158,7 +158,7 @@ class SnowflakeStatus(Status):
     plan: list[str] | None = None
     """Statements that would be sent if the controllers were not in ReadOnly mode."""
     show_output: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
-    """Stable columns of the object's row in the SHOW output."""
+    """Known, stable columns of the object's row in the SHOW output."""
     parameters: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
     """Effective values of fields that the spec does not set, as of the last full observation."""
     previous_key_expires_at: datetime | None = None
@@ -166,6 +166,10 @@ class SnowflakeStatus(Status):
     unobservable_fields: list[str] | None = None
     """Fields of the spec that Snowflake did not return in a recognized form, as of the last full observation. Drift
     in them is not detected.
+    """
+    unknown_properties: list[str] | None = None
+    """Properties that have a value in Snowflake and that no field manages, as of the last full observation. A
+    statement that could reset them needs a confirmation.
     """
     outputs: dict[str, str] | None = Field(default=None, json_schema_extra=_ATOMIC_MAP)
     """Values that Snowflake generated for the object and that other systems need, such as the identity that a cloud

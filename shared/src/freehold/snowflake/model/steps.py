@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, fields
 
 from freehold.base.sql import Sql
@@ -52,16 +53,25 @@ class DetachPlan:
     foreign: tuple[str, ...] = ()
 
 
+def format_resets(names: Sequence[str]) -> str:
+    """Return the cost of a statement that could reset these unknown properties, as a clause. Empty for none."""
+    if not names:
+        return ""
+    return f"properties that Freehold does not manage may be reset ({', '.join(names)})"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FieldDiff(ItemDiff):
     """A difference in a managed field, or in one of its items if `path` is not empty.
 
     Attributes:
         harm: The effect of its correction on the dependents that were found, as a clause. See `Harm`.
+        resets: The unknown properties that its correction could reset.
     """
 
     field: SpecField
     harm: str = ""
+    resets: tuple[str, ...] = ()
 
     @classmethod
     def from_item(cls, field: SpecField, item: ItemDiff) -> FieldDiff:
@@ -79,10 +89,10 @@ class FieldDiff(ItemDiff):
 
     @property
     def cost(self) -> str | None:
-        """The cost of correcting the difference in place, or None. It consists of `Property.cost` and `harm`."""
+        """The cost of correcting the difference in place, or None: `Property.cost`, `harm` and `resets`."""
         cost = self.field.property.cost
         own = cost(self.observed, self.desired) if cost and self.change.in_place else None
-        return ", and ".join(filter(None, (own, self.harm))) or None
+        return ", and ".join(filter(None, (own, self.harm, format_resets(self.resets)))) or None
 
     def __str__(self) -> str:
         if self.message:

@@ -21,7 +21,7 @@ from dataclasses import replace
 from freehold.api.annotations import CONFIRM, RECONCILE_NOW
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
 from freehold.base.identifiers import quote
-from freehold.claims.confirmation import Token, unused_entries, with_entries_used, with_tokens_used
+from freehold.claims.confirmation import Token, reset_hashes, unused_entries, with_entries_used, with_tokens_used
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
 from freehold.snowflake.model.harms import Harm, format_harms
@@ -31,6 +31,7 @@ from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.model.suspension import DISABLING_VALUES
+from freehold.snowflake.model.unknown_properties import reset_by
 from freehold.snowflake.planner import diff, hashes, statements, validation
 from freehold.snowflake.planner.decide_deletion import retention_reason
 from freehold.snowflake.planner.overlap import with_overlap
@@ -187,7 +188,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             "client.",
             condition="Converging",
         )
-    return Update(to_apply, drift, covers_all_diffs=to_apply == diffs)
+    return Update(
+        to_apply, drift, covers_all_diffs=to_apply == diffs, has_unknown_properties=bool(subject.unknown_properties)
+    )
 
 
 def _decide_without_update(
@@ -221,11 +224,12 @@ def _block_role_conflict(
 def _block_unconfirmed_costs(
     subject: ReconcileInput, spec_changes: tuple[FieldDiff, ...], diffs: tuple[FieldDiff, ...]
 ) -> Blocked | None:
-    sent = (each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs))
+    sent = [each for change in spec_changes for each in statements.applied_with(subject.kind, change, diffs)]
     costs = [(each.name, each.cost) for each in sent if each.cost]
     if not costs:
         return None
     needed = _change_hashes(subject, (name for name, _ in costs))
+    needed |= reset_hashes(name for each in sent for name in each.resets)
     if subject.tokens.confirms(subject.claim, needed):
         return None
     message = f"{subject}: {validation.format_cost_request(costs)}"
@@ -245,7 +249,8 @@ def _change_hashes(subject: ReconcileInput, names: Iterable[str]) -> frozenset[s
 
 
 def _recreation_hashes(subject: ReconcileInput, unsafe: Iterable[FieldDiff]) -> frozenset[str]:
-    return hashes.recreation_hashes(subject.kind, subject.written or subject.spec, (each.name for each in unsafe))
+    values = hashes.recreation_hashes(subject.kind, subject.written or subject.spec, (each.name for each in unsafe))
+    return values | reset_hashes(subject.unknown_properties)
 
 
 def _unsafe(diffs: Iterable[FieldDiff]) -> tuple[FieldDiff, ...]:
@@ -268,7 +273,7 @@ def outstanding_token(subject: ReconcileInput) -> Token | None:
         return None
     declared = _change_hashes(subject, (each.name for each in subject.kind.fields))
     declared |= hashes.all_recreation_hashes(subject.kind, subject.written or subject.spec)
-    return token if token.hashes <= declared else None
+    return token if token.value_hashes <= declared else None
 
 
 def after_confirmed_changes(subject: ReconcileInput, observed: ObservedState | None) -> ClaimSpec | None:
@@ -290,7 +295,7 @@ def after_confirmed_changes(subject: ReconcileInput, observed: ObservedState | N
     differing = {each.name for each in diffs}
     done = [each for each in entries if each not in differing and hashes.top_level_name(each) not in unread]
     claim = with_entries_used(claim, done)
-    if token and token.hashes.isdisjoint(_pending_hashes(subject, observed, diffs)):
+    if token and token.value_hashes.isdisjoint(_pending_hashes(subject, observed, diffs)):
         return with_tokens_used(claim, subject.tokens.now)
     return claim
 
@@ -374,6 +379,12 @@ def _with_harm(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:
     return replace(difference, harm=format_harms(harms, subject.dependents))
 
 
+def _with_resets(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:
+    if resets := reset_by(difference, subject.unknown_properties):
+        return _with_cost_remedy(subject, replace(difference, resets=resets))
+    return difference
+
+
 def _with_cost_remedy(subject: ReconcileInput, difference: FieldDiff) -> FieldDiff:
     """Add the cause and the remedy to drift that is not corrected because of its cost."""
     if not difference.cost or difference.remedy or is_spec_change(subject, difference):
@@ -409,7 +420,7 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
         if _is_actionable(subject, each)
     )
     diffs += tuple(_reapply_diffs(subject, observed, diffs))
-    return statements.with_recreate_fallback(
+    diffs = statements.with_recreate_fallback(
         kind,
         target,
         spec,
@@ -417,6 +428,7 @@ def _compute_diffs(subject: ReconcileInput, observed: Observation) -> tuple[Fiel
         with_overlap(subject, observed, diffs),
         unsupported=subject.create_or_alter_unsupported,
     )
+    return tuple(_with_resets(subject, each) for each in diffs)
 
 
 def _never_applied(subject: ReconcileInput, observed: Observation) -> set[str]:
@@ -499,7 +511,7 @@ def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ..
 
 
 def _request_recreation(subject: ReconcileInput, unsafe: Iterable[FieldDiff], reason: Reason, message: str) -> Blocked:
-    message += f" {validation.format_recreation_request(subject.kind, subject.dependents)}"
+    message += f" {validation.format_recreation_request(subject.kind, subject.dependents, subject.unknown_properties)}"
     return subject.tokens.request(subject.claim, _recreation_hashes(subject, unsafe), reason, message)
 
 
@@ -509,7 +521,7 @@ def _with_recreation_remedy(subject: ReconcileInput, diffs: tuple[FieldDiff, ...
     if last is None:
         return diffs
     token = subject.tokens.issue(subject.claim, _recreation_hashes(subject, _unsafe(diffs)))
-    cost = validation.format_recreation_cost(subject.kind, subject.dependents)
+    cost = validation.format_recreation_cost(subject.kind, subject.dependents, subject.unknown_properties)
     remedy = f"only a recreation corrects this, and then {cost}; to confirm that, set the annotation {CONFIRM}={token}"
     return tuple(replace(each, remedy=remedy) if each is last else each for each in diffs)
 

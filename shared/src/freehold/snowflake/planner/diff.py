@@ -19,7 +19,7 @@ from freehold.base.text import truncate_middle
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.codecs import CanonicalSql
 from freehold.snowflake.model.kind import MAX_STATUS_VALUE_BYTES, Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import (
     FOREIGN_VALUE_REMEDY,
     Change,
@@ -133,6 +133,9 @@ def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection
     queries = frozenset(
         detail for field in kind.fields if field.name in in_use for detail in _field_detail_queries(field, in_use)
     )
+    if not spec.management_policies.observe_only:
+        # It can show unknown properties.
+        queries |= kind.query_names & {DESCRIBE_QUERY}
     adopt = spec.management_policies.adoption_policy == "adopt"
     return queries | kind.update_queries | query_names(kind.adoption.queries if adopt else ())
 

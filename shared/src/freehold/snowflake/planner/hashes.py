@@ -15,7 +15,7 @@ from freehold.base.identity import digest
 from freehold.claims.confirmation import Token, short_hash
 from freehold.snowflake.model.capabilities import DetailListing
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
+from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, is_empty
 from freehold.snowflake.model.property import Property, SpecField, tracked_values
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -163,7 +163,10 @@ def state_hash(value: object) -> str:
 def row_hash(kind: Kind, row: Row) -> str:
     """Return the hash of the columns of a SHOW row that a reconcile depends on."""
     ignored = kind.ignored_columns
-    return state_hash({name: value for name, value in row.items() if name not in ignored})
+    # An unknown column may change all the time.
+    return state_hash(
+        {name: value if kind.knows(name) else is_empty(value) for name, value in row.items() if name not in ignored}
+    )
 
 
 def listing_hash(listing: DetailListing, rows: Iterable[Row]) -> str:

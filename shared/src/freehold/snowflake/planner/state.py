@@ -87,6 +87,7 @@ class ReconcileInput:
         on_own_object: The target is a protective binding on an object of the resource's namespace.
         renamed_to: The current name of the owned object, if it was renamed, moved or swapped outside Freehold.
         dependents: The objects that the pending changes would harm. Empty until they are looked up.
+        unknown_properties: The properties of the object that no field manages, and whose values are not harmless.
         takeover: Time at which this installation took the resource over from another one, on Snowflake's clock.
     """
 
@@ -118,6 +119,7 @@ class ReconcileInput:
     container: ClaimSpec | None = None
     renamed_to: Target | None = None
     dependents: FoundDependents = field(default_factory=dict)
+    unknown_properties: tuple[str, ...] = ()
     takeover: datetime | None = None
 
     def __str__(self) -> str:
@@ -148,11 +150,15 @@ class RecordOwnership:
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """Alter the object. `drift` is the external subset of `diffs`. `covers_all_diffs` means that no diff is left."""
+    """Alter the object. `drift` is the external subset of `diffs`. `covers_all_diffs` means that no diff is left.
+
+    With `has_unknown_properties`, CREATE OR ALTER is used only if a diff requires it.
+    """
 
     diffs: tuple[FieldDiff, ...]
     drift: tuple[FieldDiff, ...] = ()
     covers_all_diffs: bool = False
+    has_unknown_properties: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,8 @@
 """Pure builders for the SQL statements that update objects of every kind. `Kind` builds CREATE and DROP.
 
 CREATE OR ALTER resets every property that it omits, including unmanaged ones ("CREATE OR ALTER <object>" in the
-Snowflake documentation). It is therefore used only if it covers everything that is set on the object.
+Snowflake documentation). It is therefore used only if it covers every field that is set on the object. The
+reset of an unknown property needs a confirmation.
 """
 
 from __future__ import annotations
@@ -253,6 +254,9 @@ def _values_lost(
     object_parameters = {
         key for key, each in (observation.parameters or {}).items() if not each.is_inherited(kind.parameter_level)
     }
+    if requires_create_or_alter(diffs):
+        # No spec can keep an unknown parameter, so its reset is a cost of the diff.
+        object_parameters = {key for key in object_parameters if kind.knows(key.lower())}
     return (*lost, *sorted(object_parameters - covered))
 
 

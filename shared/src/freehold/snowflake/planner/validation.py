@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -12,6 +12,7 @@ from freehold.snowflake.model.harms import FoundDependents, format_harms
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import ClausePosition, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.steps import format_resets
 from freehold.snowflake.planner import diff
 from freehold.snowflake.sql import datatypes
 
@@ -142,18 +143,18 @@ def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str 
 _DATA_LOSS = "its data is lost"
 
 
-def format_recreation_cost(kind: Kind, found: FoundDependents | None) -> str:
+def format_recreation_cost(kind: Kind, found: FoundDependents | None, unknown: Sequence[str] = ()) -> str:
     """Return the cost of a recreation as a clause. `found` is None if the dependents cannot be looked up."""
     harms = [each for each in kind.harms if each.recreation]
     if found is None:
         found = {each.dependents: "if any" for each in harms}
     own = kind.recreation_cost or _DATA_LOSS
-    return ", and ".join(filter(None, (own, format_harms(harms, found))))
+    return ", and ".join(filter(None, (own, format_harms(harms, found), format_resets(unknown))))
 
 
-def format_recreation_request(kind: Kind, found: FoundDependents | None = None) -> str:
+def format_recreation_request(kind: Kind, found: FoundDependents | None = None, unknown: Sequence[str] = ()) -> str:
     """Return the cost of a recreation, followed by the start of the sentence that asks for its confirmation."""
-    if (cost := format_recreation_cost(kind, found)) == _DATA_LOSS:
+    if (cost := format_recreation_cost(kind, found, unknown)) == _DATA_LOSS:
         return "To drop and recreate it, losing its data"
     return f"If it is recreated, {cost}. To drop and recreate it"
 

@@ -27,6 +27,7 @@ from freehold.api.resource import (
 from freehold.api.text import Names, OneOf, Text
 from freehold.kube.objects import Object
 from freehold.snowflake.model.composite_fields import PARAMETER_NAMES
+from freehold.snowflake.model.unknown_properties import MAX_INITIAL_VALUES, HarmlessValues
 from freehold.snowflake.provider import authentication
 from freehold.snowflake.provider.authentication import (
     RESERVED_PARAMETERS,
@@ -104,6 +105,9 @@ class RegistrySpec(Model):
     def parts(self) -> tuple[str, str]:
         """Exact names of the database and the schema."""
         return self.database, self.schema_
+
+
+_PropertyName = Annotated[Text, StringConstraints(pattern=r"^([A-Z][A-Za-z0-9]*\.)?[^A-Z]+$", max_length=255)]
 
 
 class ProviderConfigSpec(Model):
@@ -198,6 +202,10 @@ class ProviderConfigSpec(Model):
     """
     deletion: DeletionSettings | None = None
     """Default deletion policy and deletion limits."""
+    ignored_properties: list[_PropertyName] | None = Field(default=None, max_length=500)
+    """Properties that no field manages, and that are not reported and may be reset without a confirmation. Each is a
+    lowercase name from status.unknownProperties of a resource, optionally after its kind: DynamicTable.execute_as_user.
+    """
     registry: RegistrySpec | None = None
     """Also records ownership in the account, so that each object has one owner across clusters. It applies to every
     ProviderConfig of the account. Allowed only in a platform namespace.
@@ -281,6 +289,11 @@ class ProviderConfigStatus(Status):
     """Times at which data-holding objects were dropped in the past hour. Recorded only if spec.deletion.maxPerHour is
     set.
     """
+    # Each controller patches this field too.
+    initial_values: list[str] | None = Field(default=None, exclude=True, max_length=MAX_INITIAL_VALUES)
+    """Values of unknown properties that objects had right after Freehold created them, as Kind.property=hash. Such a
+    value is not reported on any object of the kind.
+    """
     held_secret: str | None = None
     """Name of the Secret that the freehold.dev/in-use finalizer protects from deletion while it is needed."""
 
@@ -352,6 +365,12 @@ def confirmation_error(annotations: Mapping[str, str]) -> str | None:
     if text is None:
         return None
     return f"annotation {CONFIRMED_UNTIL}: invalid time {text!r}; use RFC 3339, such as {EXAMPLE_TIMESTAMP}"
+
+
+def harmless_values(config: Object) -> HarmlessValues:
+    """Return the values of unknown properties that a ProviderConfig accepts."""
+    ignored, initial = config.spec.get("ignoredProperties"), config.status.get("initialValues")
+    return HarmlessValues(tuple(ignored or ()), tuple(initial or ()))
 
 
 def is_shared(config: Object) -> bool:

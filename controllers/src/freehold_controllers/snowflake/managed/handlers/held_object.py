@@ -73,6 +73,7 @@ from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.managed.handlers.health import check_stopped, sources_fingerprint
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.replacement import replace_object
+from freehold_controllers.snowflake.managed.handlers.unknown_properties import UnknownProperties
 from freehold_controllers.snowflake.managed.prepare import PreparedResource, list_dependents
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter, ObjectResult
 from freehold_controllers.snowflake.managed.update import graph_lock, resuming, update
@@ -93,6 +94,7 @@ class HeldObject:
         self.managed = held.resource.managed
         self.client = held.resource.client_for(handle.spec.identity.identity.name)
         self._sources_hash: str | None = ""
+        self._unknown = UnknownProperties(ctx, self.managed)
 
     async def apply(self) -> ObjectResult | None:
         """Bring the object in line with the spec. Raise `ReconcileError` if that is blocked."""
@@ -162,6 +164,7 @@ class HeldObject:
             if predicted and handle.spec.ownership:
                 return ObjectResult(client.target, InSync(), predicted)
             inputs = replace(inputs, claim=handle.spec)
+            inputs = replace(inputs, unknown_properties=await self._unknown.find(inputs, state))
             writer.drift[client.target] = await _find_drift(inputs, state)
             state = await with_ownership_details(client, handle.spec, state)
             inputs = await _record_redefined(handle, inputs, state)
@@ -173,7 +176,7 @@ class HeldObject:
                 case Observe(), _:
                     state = with_taken_name(deps, managed, client, handle, await _observe(ctx, client, inputs))
                 case Create(), _:
-                    state = await create(deps, managed, client, handle, writer, inputs.changed)
+                    state = await self._create(inputs)
                     inputs = _after_create(inputs, all_fields)
                 case RecordOwnership(origin=origin), Observation() as observed:
                     # Adopt the object, or finish a CREATE that a crash interrupted. An ALTER requires this proof.
@@ -209,6 +212,12 @@ class HeldObject:
             return await _decide(replace(inputs, dependents=found), state)
         return decision
 
+    async def _create(self, inputs: ReconcileInput) -> ObservedState:
+        state = await create(self.ctx.deps, self.managed, self.client, self.handle, self.ctx.writer, inputs.changed)
+        if self.handle.spec.ownership != inputs.ownership:
+            await self._unknown.record_created(state)
+        return state
+
     async def _recreate(
         self, inputs: ReconcileInput, recreate: Recreate, observed: Observation, all_fields: frozenset[str]
     ) -> tuple[ReconcileInput, ObservedState]:
@@ -221,6 +230,7 @@ class HeldObject:
         state = await replace_object(deps, managed, client, handle, self.ctx.writer, observed, recreate, inputs.changed)
         if handle.spec.ownership == inputs.ownership:
             return inputs, state
+        await self._unknown.record_created(state)
         return _after_create(inputs, all_fields), state
 
     @asynccontextmanager
@@ -324,7 +334,10 @@ async def observe_only(ctx: ReconcileContext, resource: PreparedResource, name: 
     state = await client.observe_or_absence(ctx.depth, not_before=ctx.not_before)
     if isinstance(decision := await _decide(_build_input(ctx, resource.managed, client, None), state), Blocked):
         raise ReconcileError.of(decision)
-    return ObjectResult(client.target, InSync(), state) if isinstance(state, Observation) else None
+    if not isinstance(state, Observation):
+        return None
+    await UnknownProperties(ctx, resource.managed).report(state)
+    return ObjectResult(client.target, InSync(), state)
 
 
 def _build_input(

@@ -66,6 +66,7 @@ _TYPED = "TYPED COLUMNS"
 """Property that lists the columns whose type the statement declares."""
 _FAILURE = "REFRESH ERROR"
 """Property with the error after which Snowflake suspended the table. Only tests set it."""
+_USER = "EXECUTE AS USER"
 _FROZEN_SPELLINGS = (_FROZEN, "IMMUTABLE WHERE")
 _SECONDS = {"second": 1, "minute": 60, "hour": 3600, "day": 86_400}
 _MIN_LAG_SECONDS = 60
@@ -149,6 +150,8 @@ def _with_schedule(table: CatalogObject, given: frozenset[str]) -> CatalogObject
 def _define(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     if "WAREHOUSE" not in given:
         raise errors.missing_options(["WAREHOUSE"])
+    if _USER in given:
+        _check_impersonation(context, str(draft.properties[_USER]))
     if "OR ALTER" in given:
         view.check_create_or_alter(draft, given)
     elif "LOG_LEVEL" in given:
@@ -162,6 +165,13 @@ def _define(context: Context, draft: CatalogObject, given: frozenset[str]) -> Ca
         table = with_columns(draft, view.merge_columns(existing, columns))
     clustering.check_key(table)
     return _with_refresh_mode(context, table)
+
+
+def _check_impersonation(context: Context, name: str) -> None:
+    user = context.catalog.find("USER", name)
+    if user is None:
+        raise context.missing("USER", name)
+    context.require("IMPERSONATE", user)
 
 
 def _check_column_changes(old: Sequence[RelationColumn], new: Sequence[RelationColumn]) -> None:
@@ -361,6 +371,7 @@ _COLUMNS = (
     *(ShowColumn(text(name), lambda *_: "false") for name in ("is_clone", "is_replica", "is_iceberg")),
     ShowColumn(timestamp("data_timestamp"), lambda context, _: context.now),
     OWNER_ROLE_TYPE,
+    ShowColumn(text("execute_as_user"), property_getter(_USER)),
     ShowColumn(text("immutable_where"), _frozen_region),
     ShowColumn(text("initialization_warehouse"), property_getter("INITIALIZATION_WAREHOUSE")),
     ShowColumn(text("scheduler"), property_getter("SCHEDULER")),
@@ -377,6 +388,7 @@ TYPE = ObjectType(
         view.QUERY_CLAUSE,
         clustering.CLAUSE,
         *(CustomClause(words, _parse_frozen, {_FROZEN: None}) for words in _FROZEN_SPELLINGS),
+        CustomClause(_USER, lambda parser: {_USER: parser.identifier()}, {_USER: None}),
         *policies.TABLE_CLAUSES,
         *unsupported.VIEW_CLAUSES,
     ),

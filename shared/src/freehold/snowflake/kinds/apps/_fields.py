@@ -18,6 +18,7 @@ from freehold.snowflake.model.observation import (
     DESCRIBE_QUERY,
     UNKNOWN,
     FieldReader,
+    NamedReader,
     Observation,
     describe_column,
 )
@@ -26,6 +27,14 @@ from freehold.snowflake.model.property import (
     AlterAction,
     ItemDiff,
 )
+
+APP_COLUMNS = frozenset({
+    "url_id", "default_packages", "user_packages", "default_version", "default_version_name", "default_version_alias",
+    "default_version_location_uri", "default_version_source_location_uri", "default_version_git_commit_hash",
+    "last_version_name", "last_version_alias", "last_version_location_uri", "last_version_source_location_uri",
+    "last_version_git_commit_hash", "live_version_location_uri",
+})  # fmt: skip
+"""The columns that describe the files and versions of a notebook or a Streamlit app."""
 
 WarehouseName = Annotated[Name, Names("WAREHOUSE", "use")]
 PoolName = Annotated[Name, Names("COMPUTE POOL", "use")]
@@ -41,7 +50,7 @@ def described_column(name: str, *, empty: object = None, missing: object = UNKNO
         value = describe_column(name, missing=missing)(observation)
         return empty if value in (None, "", "null") else value
 
-    return read
+    return NamedReader(name, read)
 
 
 def column_prop(keyword: str, name: str = "", *, empty: object = None, **options: Unpack[Options]) -> Any:

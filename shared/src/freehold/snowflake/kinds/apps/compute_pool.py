@@ -157,6 +157,7 @@ def _jobs_veto(observation: Observation) -> str | None:
 
 COMPUTE_POOL = ObjectKind(
     spec=ComputePoolSpec,
+    irrelevant={"is_exclusive", "error_code", "status_message"},
     domain=Domain.ACCOUNT,
     type=ObjectType("COMPUTE POOL", Scope.ACCOUNT),
     holds_data=False,

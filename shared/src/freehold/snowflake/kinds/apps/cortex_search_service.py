@@ -204,6 +204,7 @@ def _check_health(observation: Observation) -> Pending | None:
 
 CORTEX_SEARCH_SERVICE = ObjectKind(
     spec=CortexSearchServiceSpec,
+    irrelevant={"columns", "indexing_error", "serving_data_bytes", "source_data_bytes"},
     domain=Domain.SCHEMA,
     type=ObjectType("CORTEX SEARCH SERVICE", Scope.SCHEMA),
     # The index is derived from the query, and a service that is kept continues to use credits.

@@ -19,6 +19,7 @@ from freehold.base import sql
 from freehold.base.identifiers import split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
+from freehold.snowflake.kinds.apps._fields import APP_COLUMNS
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.capabilities import (
     DESCRIBE,
@@ -144,6 +145,7 @@ class NotebookSpec(RenamableSpec, InSchemaSpec):
 
 NOTEBOOK = ObjectKind(
     spec=NotebookSpec,
+    irrelevant=APP_COLUMNS,
     operation=Operation.RUN_SQL,
     domain=Domain.SCHEMA,
     type=ObjectType("NOTEBOOK", Scope.SCHEMA),

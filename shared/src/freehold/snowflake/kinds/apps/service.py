@@ -278,6 +278,7 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
 
 SERVICE = ObjectKind(
     spec=ServiceSpec,
+    irrelevant={"is_job", "is_async_job", "managing_object_domain", "managing_object_name"},
     domain=Domain.SCHEMA,
     type=ObjectType("SERVICE", Scope.SCHEMA),
     # Snowflake rejects the DROP of a service with block volumes, unless it is forced.

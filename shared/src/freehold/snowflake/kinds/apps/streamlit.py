@@ -16,6 +16,7 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
+from freehold.snowflake.kinds.apps._fields import APP_COLUMNS
 from freehold.snowflake.kinds.common import handlers
 from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, Health, ObjectType, Query, StatusOptions
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
@@ -202,6 +203,7 @@ def _warnings(spec: StreamlitSpec) -> tuple[str, ...]:
 
 STREAMLIT = ObjectKind(
     spec=StreamlitSpec,
+    irrelevant=APP_COLUMNS,
     operation=Operation.RUN_SQL,
     domain=Domain.SCHEMA,
     type=ObjectType("STREAMLIT", Scope.SCHEMA),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
 from functools import partial
 from typing import TypeVar
@@ -18,6 +19,11 @@ from freehold.snowflake.model.property import KEEP
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, SnowflakeSpec
 
+INTEGRATION_COLUMNS = frozenset({
+    "type", "category",
+})  # fmt: skip
+"""The irrelevant columns of every integration."""
+
 S = TypeVar("S", bound=SnowflakeSpec)
 
 MAP_KEY = r"[A-Za-z0-9_.-]+"
@@ -30,6 +36,7 @@ class IntegrationKind(ObjectKind[S]):
 
     domain: Domain = Domain.ACCOUNT
     holds_data: bool = False
+    irrelevant: AbstractSet[str] = INTEGRATION_COLUMNS
     queries: tuple[Query, ...] = (DESCRIBE,)
     show: ShowOptions = field(default=ShowOptions(paginated=False))
 

@@ -250,6 +250,7 @@ def _stopped(run: RunState) -> str | None:
 
 RESOURCE_MONITOR = ObjectKind(
     spec=ResourceMonitorSpec,
+    irrelevant={"level", "notify_at", "suspend_at", "suspend_immediately_at"},
     domain=Domain.ACCOUNT,
     type=ObjectType("RESOURCE MONITOR", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),
     health=Health("The monitor has suspended its warehouses, at a threshold or at its end time.", stopped=_stopped),

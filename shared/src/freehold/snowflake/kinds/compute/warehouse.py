@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, get_args
 
 from pydantic import Field
 
@@ -21,6 +21,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.sizes import ORDER, SIZE, Size, rank
 from freehold.snowflake.kinds.compute.resource_monitor import reached_limit
 from freehold.snowflake.model.capabilities import (
+    Adoption,
     AlterOptions,
     CreateOptions,
     Health,
@@ -247,12 +248,15 @@ _RESET_GENERATION = Reset(
 _cluster_count = partial(prop, missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS, initial=1)
 
 
+WarehouseType = Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"]
+
+
 class WarehouseSpec(RenamableSpec, ObjectSpec):
     """A Snowflake virtual warehouse: a cluster of compute resources that runs queries."""
 
     name: OwnName = object_name()
     """Name of the warehouse in Snowflake. Case-sensitive."""
-    warehouse_type: Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"] | None = prop(
+    warehouse_type: WarehouseType | None = prop(
         "WAREHOUSE_TYPE",
         show="type",
         reset=set_to("STANDARD"),
@@ -391,8 +395,14 @@ def _stopped(run: RunState) -> str | None:
     return f"is suspended by resource monitor {name}, which has reached {limit}. Raise that limit."
 
 
+def _adoption_blocker(observation: Observation) -> str | None:
+    type_ = str(observation.row.get("type") or "STANDARD").upper()
+    return None if type_ in get_args(WarehouseType) else f"its type is {type_}, which Freehold does not support"
+
+
 WAREHOUSE = ObjectKind(
     spec=WarehouseSpec,
+    irrelevant={"uuid", "disabled_reasons"},
     domain=Domain.ACCOUNT,
     type=ObjectType("WAREHOUSE", Scope.ACCOUNT),
     health=Health(
@@ -438,6 +448,7 @@ WAREHOUSE = ObjectKind(
         suspend=Command("SUSPEND", ignored_error=IgnoredError(ALREADY_SUSPENDED), wait_for=("state", "SUSPENDED")),
         resume=Command("RESUME IF SUSPENDED"),
     ),
+    adoption=Adoption(check=_adoption_blocker),
     rules=RULES,
     warnings=_warnings,
     imports=ImportOptions(adjust=_imported, is_system=lambda row: str(row["name"]).startswith("SYSTEM$")),

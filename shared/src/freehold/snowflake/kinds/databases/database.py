@@ -173,6 +173,7 @@ def _adoption_blocker(observation: Observation) -> str | None:
 
 DATABASE = ObjectKind(
     spec=DatabaseSpec,
+    irrelevant={"kind", "origin", "retention_time"},
     domain=Domain.ACCOUNT,
     type=ObjectType("DATABASE", Scope.ACCOUNT),
     health=Health.unchecked("It is a container that neither runs nor expires."),

@@ -70,6 +70,7 @@ class SchemaSpec(ContainerSpec):
 
 SCHEMA = ObjectKind(
     spec=SchemaSpec,
+    irrelevant={"retention_time"},
     domain=Domain.SCHEMA,
     type=ObjectType("SCHEMA", Scope.DATABASE),
     health=Health.unchecked("It is a container that neither runs nor expires."),

@@ -126,6 +126,7 @@ def _warnings(spec: SecondaryDatabaseSpec) -> tuple[str, ...]:
 
 SECONDARY_DATABASE = ObjectKind(
     spec=SecondaryDatabaseSpec,
+    irrelevant={"kind", "origin", "retention_time"},
     domain=Domain.ACCOUNT,
     type=ObjectType("DATABASE", Scope.ACCOUNT),
     holds_data=True,

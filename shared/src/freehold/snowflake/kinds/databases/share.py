@@ -141,6 +141,7 @@ def _validate(spec: ShareSpec) -> Iterator[str]:
 
 SHARE = ObjectKind(
     spec=ShareSpec,
+    irrelevant={"kind", "owner_account", "listing_global_name"},
     domain=Domain.ACCOUNT,
     type=ObjectType("SHARE", Scope.ACCOUNT),
     health=Health.unchecked("It only holds grants, and does not run or expire."),

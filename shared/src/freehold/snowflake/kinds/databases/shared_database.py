@@ -141,6 +141,7 @@ def _validate(spec: SharedDatabaseSpec) -> tuple[str, ...]:
 
 SHARED_DATABASE = ObjectKind(
     spec=SharedDatabaseSpec,
+    irrelevant={"kind", "retention_time", "options"},
     domain=Domain.ACCOUNT,
     type=ObjectType("DATABASE", Scope.ACCOUNT),
     # The data belongs to the provider account and survives a drop.

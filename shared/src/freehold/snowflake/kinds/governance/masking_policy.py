@@ -76,6 +76,7 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
 
 MASKING_POLICY = ObjectKind(
     spec=MaskingPolicySpec,
+    irrelevant={"kind"},
     domain=Domain.SCHEMA,
     type=ObjectType("MASKING POLICY", Scope.SCHEMA),
     health=Health.unchecked("It does not expire, and runs only as a part of the queries that it protects."),

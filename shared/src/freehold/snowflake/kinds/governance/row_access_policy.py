@@ -27,6 +27,7 @@ class RowAccessPolicySpec(RenamableSpec, InSchemaSpec):
 
 ROW_ACCESS_POLICY = ObjectKind(
     spec=RowAccessPolicySpec,
+    irrelevant={"kind", "return_type"},
     domain=Domain.SCHEMA,
     type=ObjectType("ROW ACCESS POLICY", Scope.SCHEMA),
     health=Health.unchecked("It does not expire, and runs only as a part of the queries that it protects."),

@@ -206,7 +206,7 @@ class CatalogIntegrationSpec(IntegrationSpec):
         _diff_authentication,
         codec=_AUTHENTICATION,
         observe=_described_group("REST_AUTHENTICATION"),
-        source="describe",
+        source="describe.REST_AUTHENTICATION",
         details=(DESCRIBE_QUERY,),
         reset=KEEP,
         clause=lambda value: sql.sql("REST_AUTHENTICATION = {group}", group=_AUTHENTICATION.render(value)),

@@ -81,6 +81,7 @@ def _validate(spec: ExternalVolumeSpec) -> Iterator[str]:
 
 EXTERNAL_VOLUME = ObjectKind(
     spec=ExternalVolumeSpec,
+    irrelevant={"storage_locations.*"},
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     domain=Domain.ACCOUNT,
     type=ObjectType("EXTERNAL VOLUME", Scope.ACCOUNT),

@@ -28,6 +28,7 @@ from freehold.snowflake.kinds.iceberg._columns import IcebergColumn
 from freehold.snowflake.kinds.tables import clustering, special_tables, table_columns
 from freehold.snowflake.kinds.tables.special_tables import TABLE_ROW, table_column
 from freehold.snowflake.kinds.tables.table import TABLE, TableSpec
+from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS
 from freehold.snowflake.model.capabilities import (
     Adoption,
     Health,
@@ -402,8 +403,13 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
     return {**dict.fromkeys((*inapplicable, "columns")), "catalogType": catalog_type}
 
 
+_IRRELEVANT = frozenset({
+    *DESCRIBED_COLUMNS, "source_iceberg_type", "can_write_metadata", "name_mapping", "current_partition_spec_id",
+})  # fmt: skip
+
 ICEBERG_TABLE = ObjectKind(
     spec=IcebergTableSpec,
+    irrelevant=_IRRELEVANT,
     only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("ICEBERG TABLE", Scope.SCHEMA, namespace="TABLE"),

@@ -12,6 +12,7 @@ from freehold.api.access import Operation
 from freehold.api.resource import Rule
 from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_COLUMNS,
     IntegrationKind,
     IntegrationSpec,
     adopts_only,
@@ -78,6 +79,7 @@ def storage_integration(
     fixed_provider = "" if "storage_provider" in spec.model_fields else f" STORAGE_PROVIDER = '{provider}'"
     return IntegrationKind(
         spec=spec,
+        irrelevant={*INTEGRATION_COLUMNS, "storage_provider"},
         operation=Operation.MANAGE_EXTERNAL_ACCESS,
         type=integration_type("STORAGE"),
         health=Health.unchecked(

@@ -27,6 +27,13 @@ from freehold.snowflake.model.property import Reset, Target, spec_fields
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.steps import FieldDiff, Step
 
+STAGE_COLUMNS = frozenset({
+    "type", "region", "cloud", "has_credentials", "notification_channel", "directory_enabled",
+    "directory.last_refreshed_on", "directory.directory_notification_channel", "stage_credentials.*",
+    "stage_location.url", "stage_file_format.validate_utf8",
+})  # fmt: skip
+"""The irrelevant columns and DESCRIBE rows of every stage."""
+
 DETAIL = DESCRIBE_QUERY
 """Key of the DESCRIBE query among a stage's detail queries. Each row has a parent, a property and a value."""
 
@@ -73,6 +80,7 @@ _FORMAT_NAME = "FORMAT_NAME"
 class _FileFormatCodec(PropertyGroup):
     def __init__(self) -> None:
         super().__init__(InlineFormat)
+        self.group_keys = (*self.group_keys, _FORMAT_NAME)
 
     def canonical(self, value: FileFormatUse) -> Mapping[str, Any]:
         if value.format_name:
@@ -132,6 +140,7 @@ def file_format() -> Any:
     return prop(
         "FILE_FORMAT",
         observe=_observe_format,
+        source="describe.STAGE_FILE_FORMAT",
         codec=_FORMAT_CODEC,
         is_default=has_defaults("STAGE_FILE_FORMAT"),
         clause=_format_clause,

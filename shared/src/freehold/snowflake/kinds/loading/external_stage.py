@@ -18,6 +18,7 @@ from freehold.snowflake.kinds.common.references import StorageIntegrationReferen
 from freehold.snowflake.kinds.loading._stages import (
     DETAIL,
     STAGE,
+    STAGE_COLUMNS,
     Directory,
     FileFormatUse,
     adoption_check,
@@ -223,6 +224,7 @@ _HAS_NOTIFICATIONS = "has(self.directory.notificationIntegration) || has(self.di
 
 EXTERNAL_STAGE = ObjectKind(
     spec=ExternalStageSpec,
+    irrelevant={*STAGE_COLUMNS, "has_encryption_key"},
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     # An integration limits the locations. Without one, the stage can write to any bucket.
     operation_if=lambda spec: not (spec.storage_integration or spec.storage_integration_ref),

@@ -38,13 +38,14 @@ def _order_parse_header(
 
 FILE_FORMAT = ObjectKind(
     spec=FileFormatSpec,
+    irrelevant={"format_options.validate_utf8"},
     domain=Domain.SCHEMA,
     type=ObjectType("FILE FORMAT", Scope.SCHEMA),
     health=Health.unchecked("It is a definition that neither runs nor expires."),
     holds_data=False,
     harms=harms.FILE_FORMAT,
     short_names=("ff",),
-    show=ShowOptions(paginated=False),
+    show=ShowOptions(paginated=False, json_columns=("format_options",)),
     alter=AlterOptions(separator=" ", create_or_alter=True, rewrite=_order_parse_header),
     rules=(*IN_SCHEMA_RULES, *FORMAT_RULES),
     validate=delimiter_errors,

@@ -15,6 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.loading._stages import (
     STAGE,
+    STAGE_COLUMNS,
     Directory,
     FileFormatUse,
     adoption_check,
@@ -99,6 +100,7 @@ def _list_files(target: Target) -> Sql:
 
 INTERNAL_STAGE = ObjectKind(
     spec=InternalStageSpec,
+    irrelevant=STAGE_COLUMNS,
     domain=Domain.SCHEMA,
     type=STAGE,
     health=Health.unchecked("It only stores files, and does not run or expire."),

@@ -166,6 +166,7 @@ def _stopped(run: RunState) -> str | None:
 
 PIPE = ObjectKind(
     spec=PipeSpec,
+    irrelevant={"pattern", "invalid_reason", "kind", "is_snowflake_managed"},
     domain=Domain.SCHEMA,
     type=ObjectType("PIPE", Scope.SCHEMA),
     holds_data=True,

@@ -220,6 +220,7 @@ def stream_kind(
 
     return ObjectKind(
         spec=spec,
+        irrelevant={"source_type", "base_tables", "type", "mode", "stale", "invalid_reason"},
         domain=Domain.SCHEMA,
         type=ObjectType("STREAM", Scope.SCHEMA),
         holds_data=True,

@@ -116,6 +116,7 @@ def _owner_privileges(observation: Observation) -> tuple[str, ...]:
 
 ALERT = ObjectKind(
     spec=AlertSpec,
+    irrelevant={"was_auto_suspended"},
     domain=Domain.SCHEMA,
     type=ObjectType("ALERT", Scope.SCHEMA),
     health=_run_state.health("ALERT"),

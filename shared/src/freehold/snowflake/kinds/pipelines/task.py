@@ -286,6 +286,7 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
 
 TASK = ObjectKind(
     spec=TaskSpec,
+    irrelevant={"id", "scheduling_mode", "created_by_user"},
     domain=Domain.SCHEMA,
     type=ObjectType("TASK", Scope.SCHEMA),
     health=_run_state.health("TASK"),

@@ -337,8 +337,17 @@ def _stopped(run: RunState) -> str | None:
     return None
 
 
+_IRRELEVANT = frozenset({
+    "must_change_password", "expires_at_time", "ext_authn_duo", "ext_authn_uid", "default_mfa_method", "has_password",
+    "has_rsa_public_key", "has_keypair", "has_mfa", "has_pat", "has_workload_identity", "is_email_verified",
+    "lock_details", "mins_to_bypass_network_policy", "password_last_set_time", "rsa_public_key_fp",
+    "rsa_public_key_last_set_time", "rsa_public_key_2_fp", "rsa_public_key_2_last_set_time",
+    "scim_user_name", "custom_landing_page_url_flush_next_ui_load",
+})  # fmt: skip
+
 USER = ObjectKind(
     spec=UserSpec,
+    irrelevant=_IRRELEVANT,
     domain=Domain.ACCOUNT,
     type=ObjectType(TYPE, Scope.ACCOUNT),
     health=Health(

@@ -8,7 +8,7 @@ from typing import Annotated, TypeVar
 from freehold.api.access import Operation
 from freehold.api.resource import Domain
 from freehold.api.text import Content, Text
-from freehold.snowflake.kinds.replication._linked import FAILOVER, is_local, observe_is_primary, promotion
+from freehold.snowflake.kinds.replication._linked import FAILOVER, LINK_COLUMNS, is_local, observe_is_primary, promotion
 from freehold.snowflake.model.capabilities import (
     Adoption,
     CreateOptions,
@@ -53,6 +53,7 @@ def connection_kind(
     new_row = {"is_primary": "true", "failover_allowed_to_accounts": "", "organization_name": "", "account_name": ""}
     return ObjectKind(
         spec=spec,
+        irrelevant={*LINK_COLUMNS, "failover_allowed_to_accounts"},
         operation=Operation.MANAGE_REPLICATION,
         domain=Domain.ACCOUNT,
         type=ObjectType("CONNECTION", Scope.ACCOUNT, creator_role="ACCOUNTADMIN"),

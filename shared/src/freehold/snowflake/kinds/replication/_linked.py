@@ -27,6 +27,11 @@ from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observati
 from freehold.snowflake.model.property import KEEP, AlterAction, ClausePosition, ItemDiff, Phase, any_change
 from freehold.snowflake.model.spec import SnowflakeSpec
 
+LINK_COLUMNS = frozenset({
+    "region_group", "snowflake_region", "organization_name", "account_name", "account_locator", "primary",
+})  # fmt: skip
+"""The columns that locate a replicated object and its primary."""
+
 
 def is_local(row: Row, account: str) -> bool:
     """Return True if the row describes an object in the account, given as REGION.LOCATOR."""

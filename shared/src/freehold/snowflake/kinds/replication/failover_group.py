@@ -22,6 +22,7 @@ from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.snowflake.kinds.replication._linked import (
     FAILOVER,
+    LINK_COLUMNS,
     AccountsCodec,
     alter_action,
     as_replica_of,
@@ -34,6 +35,7 @@ from freehold.snowflake.kinds.replication._linked import (
 )
 from freehold.snowflake.kinds.replication.names import AccountIdentifier, parse_primary
 from freehold.snowflake.model.capabilities import (
+    Adoption,
     AlterOptions,
     CreateOptions,
     CurrentLogin,
@@ -51,7 +53,7 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.codecs import Identifier, ParsedCodec, ScheduleCodec, StringSet
 from freehold.snowflake.model.fields import comment, diffed, keyword_clause, object_name, prop, ref, suspended
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row
+from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row, is_empty
 from freehold.snowflake.model.property import KEEP, ItemDiff, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
@@ -387,8 +389,17 @@ def _stopped(run: RunState) -> str | None:
     return None
 
 
+def _adoption_blocker(observation: Observation) -> str | None:
+    if observation.row.get("type") == "REPLICATION":
+        return "it is a replication group"
+    if not is_empty(observation.row.get("is_listing_auto_fulfillment_group")):
+        return "Snowflake manages it for the auto-fulfillment of listings"
+    return None
+
+
 FAILOVER_GROUP = ObjectKind(
     spec=FailoverGroupSpec,
+    irrelevant={*LINK_COLUMNS, "type", "is_listing_auto_fulfillment_group"},
     operation=Operation.MANAGE_REPLICATION,
     domain=Domain.ACCOUNT,
     type=ObjectType("FAILOVER GROUP", Scope.ACCOUNT),
@@ -414,6 +425,7 @@ FAILOVER_GROUP = ObjectKind(
     ),
     failover=FAILOVER,
     lockout=Lockout(review=_review),
+    adoption=Adoption(check=_adoption_blocker),
     rules=(
         exactly_one("asReplicaOf", "objectTypes"),
         Rule("has(self.objectTypes) == has(self.allowedAccounts)", "objectTypes and allowedAccounts need each other"),

@@ -71,6 +71,13 @@ from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import InvalidDataType
 from freehold.snowflake.sql.returns import ReturnType, matches, parse, parse_observed
 
+ROUTINE_COLUMNS = frozenset({
+    "is_builtin", "is_ansi", "min_num_arguments", "max_num_arguments", "arguments", "is_table_function",
+    "valid_for_clustering", "is_external_function", "is_data_metric", "language", "installed_packages",
+    "artifact_repository_packages",
+})  # fmt: skip
+"""The irrelevant columns and DESCRIBE rows of every function and procedure."""
+
 
 class Argument(Model):
     """An argument without a default value."""
@@ -514,6 +521,7 @@ def routine_kind(
     fields = manifest_names(spec)
     return ObjectKind(
         spec=spec,
+        irrelevant=ROUTINE_COLUMNS,
         domain=Domain.SCHEMA,
         type=FUNCTION_TYPE if is_function else ObjectType("PROCEDURE", Scope.SCHEMA),
         health=Health.unchecked("It runs only when it is called, and a failure shows only in that call."),

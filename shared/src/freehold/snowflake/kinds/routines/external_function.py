@@ -22,6 +22,7 @@ from freehold.base.identifiers import repeated, split_exact, split_in_schema, un
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import with_exact_names
 from freehold.snowflake.kinds.routines import _common
+from freehold.snowflake.kinds.routines._common import ROUTINE_COLUMNS
 from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health, ImportOptions, StatusOptions
 from freehold.snowflake.model.codecs import Boolean, Choice, Codec, Identifier, Number, QualifiedName
 from freehold.snowflake.model.fields import custom, described, prop, ref
@@ -201,6 +202,7 @@ def _imported(observation: Observation, _values: Mapping[str, Any]) -> Mapping[s
 
 EXTERNAL_FUNCTION = ObjectKind(
     spec=ExternalFunctionSpec,
+    irrelevant=ROUTINE_COLUMNS,
     domain=Domain.SCHEMA,
     type=_common.FUNCTION_TYPE,
     health=Health.unchecked(

@@ -62,6 +62,7 @@ def secret_kind(
     """Declare the kind for one subtype, whose first word is the TYPE of CREATE. `alter` are `AlterOptions`."""
     return ObjectKind(
         spec=spec,
+        irrelevant={"secret_type", "oauth_access_token_expiry_time"},
         domain=Domain.SCHEMA,
         type=ObjectType("SECRET", Scope.SCHEMA),
         health=health,

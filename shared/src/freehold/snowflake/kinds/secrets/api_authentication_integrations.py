@@ -10,7 +10,12 @@ from typing import Any, Literal, TypeVar
 from freehold.api.access import Operation
 from freehold.api.common import SecretKeyReference
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_COLUMNS,
+    IntegrationKind,
+    IntegrationSpec,
+    adopts_only,
+)
 from freehold.snowflake.kinds.common.security_integrations import (
     SECURITY_INTEGRATION,
     PrintedList,
@@ -102,6 +107,7 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
     accepted = {expected} if grant == "JWT_BEARER" else {expected, f"{_TYPE} with OAUTH_GRANT unset"}
     return IntegrationKind(
         spec=spec,
+        irrelevant={*INTEGRATION_COLUMNS, "auth_type", "oauth_grant"},
         operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
         type=SECURITY_INTEGRATION,
         health=Health.unchecked(

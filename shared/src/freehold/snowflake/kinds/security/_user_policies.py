@@ -91,6 +91,7 @@ def policy_kind(
     """Declare a policy type, given as SQL keywords."""
     return ObjectKind(
         spec=spec,
+        irrelevant={"kind"},
         domain=Domain.SCHEMA,
         type=ObjectType(policy_type, Scope.SCHEMA),
         health=Health.unchecked("It is a definition that neither runs nor expires."),

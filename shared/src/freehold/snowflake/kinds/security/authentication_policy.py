@@ -54,12 +54,16 @@ def _parse_group(raw: object) -> dict[str, str]:
 class _GroupCodec(Codec):
     """Codec for nested properties. Omitted ones are sent and compared with their defaults, so that none stays behind.
 
-    SET keeps a nested property that it does not name. Properties that the model lacks are ignored.
+    SET may keep a nested property that it does not name. Properties that the model lacks are not compared.
     """
 
     def __init__(self, model: type[Model]) -> None:
         self._fields = {each.name: each for each in spec_fields(model)}
         self.default = {name: each.property.server_default for name, each in self._fields.items()}
+        self.group_keys = [each.property.sql for each in self._fields.values()]
+
+    def group_entries(self, raw: Any, /) -> Mapping[str, object]:
+        return _parse_group(raw)
 
     def canonical(self, value: Any) -> Mapping[str, Any]:
         if isinstance(value, Mapping):

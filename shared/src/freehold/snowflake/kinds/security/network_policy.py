@@ -168,8 +168,14 @@ def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[s
     return {} if values.keys() & {"allowedIPList", "allowedNetworkRuleList"} else {"allowedIPList": []}
 
 
+_IRRELEVANT = frozenset({
+    "entries_in_allowed_ip_list", "entries_in_blocked_ip_list", "entries_in_allowed_network_rules",
+    "entries_in_blocked_network_rules",
+})  # fmt: skip
+
 NETWORK_POLICY = ObjectKind(
     spec=NetworkPolicySpec,
+    irrelevant=_IRRELEVANT,
     operation=Operation.MANAGE_SECURITY_POLICIES,
     domain=Domain.ACCOUNT,
     type=ObjectType("NETWORK POLICY", Scope.ACCOUNT),

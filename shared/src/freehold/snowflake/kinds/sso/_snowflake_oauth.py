@@ -19,6 +19,11 @@ from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.observation import describe_property
 from freehold.snowflake.model.property import Reset, set_to
 
+OAUTH_PROPERTIES = frozenset({
+    "oauth_client_type", "oauth_allowed_authorization_endpoints", "oauth_allowed_token_endpoints",
+})  # fmt: skip
+"""The irrelevant DESCRIBE rows of every Snowflake OAuth integration."""
+
 RedirectUri = Annotated[Text, Field(max_length=2048, pattern=r"^[A-Za-z][A-Za-z0-9+.-]*://\S+$")]
 
 MAX_VALIDITY_SECONDS = 7_776_000

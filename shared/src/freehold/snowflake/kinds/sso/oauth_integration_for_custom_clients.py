@@ -12,12 +12,12 @@ from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule, at_most_one
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import IntegrationKind, adopts_only
+from freehold.snowflake.kinds.common.integrations import INTEGRATION_COLUMNS, IntegrationKind, adopts_only
 from freehold.snowflake.kinds.common.public_keys import PublicKeyCodec, check_public_key, public_key_fingerprint
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, mandatory
 from freehold.snowflake.kinds.sso import _fields, _snowflake_oauth
 from freehold.snowflake.kinds.sso._fields import GrantedRole, NetworkPolicyName
-from freehold.snowflake.kinds.sso._snowflake_oauth import RedirectUri, SnowflakeOAuthSpec
+from freehold.snowflake.kinds.sso._snowflake_oauth import OAUTH_PROPERTIES, RedirectUri, SnowflakeOAuthSpec
 from freehold.snowflake.model.capabilities import CreateOptions, Health
 from freehold.snowflake.model.codecs import Choice, IdentifierLiteral
 from freehold.snowflake.model.fields import described, ref
@@ -78,6 +78,7 @@ class OAuthIntegrationForCustomClientsSpec(SnowflakeOAuthSpec):
 
 OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = IntegrationKind(
     spec=OAuthIntegrationForCustomClientsSpec,
+    irrelevant={*INTEGRATION_COLUMNS, *OAUTH_PROPERTIES},
     operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     type=SECURITY_INTEGRATION,
     health=Health.unchecked("It does not expire. The tokens that it issues do, and each client renews its own."),

@@ -11,11 +11,11 @@ from typing import Literal, get_args
 from freehold.api.access import Operation
 from freehold.api.common import Reference
 from freehold.api.resource import Rule
-from freehold.snowflake.kinds.common.integrations import IntegrationKind, adopts_only
+from freehold.snowflake.kinds.common.integrations import INTEGRATION_COLUMNS, IntegrationKind, adopts_only
 from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEGRATION, irremovable
 from freehold.snowflake.kinds.sso import _fields, _snowflake_oauth
 from freehold.snowflake.kinds.sso._fields import NetworkPolicyName
-from freehold.snowflake.kinds.sso._snowflake_oauth import RedirectUri, SnowflakeOAuthSpec
+from freehold.snowflake.kinds.sso._snowflake_oauth import OAUTH_PROPERTIES, RedirectUri, SnowflakeOAuthSpec
 from freehold.snowflake.model.capabilities import CreateOptions, Health
 from freehold.snowflake.model.codecs import IdentifierLiteral, OptionalString
 from freehold.snowflake.model.fields import described, ref
@@ -45,6 +45,7 @@ class OAuthIntegrationForPartnerApplicationsSpec(SnowflakeOAuthSpec):
 
 OAUTH_INTEGRATION_FOR_PARTNER_APPLICATIONS = IntegrationKind(
     spec=OAuthIntegrationForPartnerApplicationsSpec,
+    irrelevant={*INTEGRATION_COLUMNS, *OAUTH_PROPERTIES},
     operation=Operation.MANAGE_SECURITY_INTEGRATIONS,
     type=SECURITY_INTEGRATION,
     health=Health.unchecked("It does not expire. The tokens that it issues do, and each client renews its own."),

@@ -7,7 +7,12 @@ from typing import Literal
 
 from freehold.api.access import Operation
 from freehold.api.text import Text
-from freehold.snowflake.kinds.common.integrations import IntegrationKind, IntegrationSpec, adopts_only
+from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_COLUMNS,
+    IntegrationKind,
+    IntegrationSpec,
+    adopts_only,
+)
 from freehold.snowflake.kinds.common.public_keys import check_certificate
 from freehold.snowflake.kinds.common.security_integrations import (
     SECURITY_INTEGRATION,
@@ -100,6 +105,7 @@ def _warnings(spec: SAML2IntegrationSpec) -> Iterator[str]:
 
 SAML2_INTEGRATION = IntegrationKind(
     spec=SAML2IntegrationSpec,
+    irrelevant={*INTEGRATION_COLUMNS, "saml2_digest_methods_used", "saml2_signature_methods_used"},
     type=SECURITY_INTEGRATION,
     health=Health.unchecked("Snowflake keeps no state for it. An expired certificate shows only in LOGIN_HISTORY."),
     # It also stays enabled, because a retained authentication policy may allow no other way to log in.

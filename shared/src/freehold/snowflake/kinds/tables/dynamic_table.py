@@ -27,9 +27,10 @@ from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETEN
 from freehold.snowflake.kinds.tables import _view_columns, column_diff, special_tables, table_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
 from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key
-from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
+from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
+    Adoption,
     AlterOptions,
     CreateOptions,
     Health,
@@ -52,7 +53,7 @@ from freehold.snowflake.model.fields import (
     suspended,
 )
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, column
+from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, column, is_empty
 from freehold.snowflake.model.property import (
     KEEP,
     Change,
@@ -361,8 +362,22 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
     return {**_view_columns.imported_columns(observation, values), **mode}
 
 
+def _adoption_blocker(observation: Observation) -> str | None:
+    if not is_empty(observation.row.get("is_iceberg")):
+        return "it is a dynamic Iceberg table"
+    if observation.row.get("refresh_mode") == "CUSTOM_INCREMENTAL":
+        return "it is refreshed by a DML statement instead of a query"
+    return None
+
+
+_IRRELEVANT = frozenset({
+    *DESCRIBED_COLUMNS, "refresh_mode_reason", "configured_refresh_mode", "frozen_where", "last_suspended_on",
+    "is_clone", "is_replica", "is_iceberg",
+})  # fmt: skip
+
 DYNAMIC_TABLE = ObjectKind(
     spec=DynamicTableSpec,
+    irrelevant=_IRRELEVANT,
     domain=Domain.SCHEMA,
     type=ObjectType("DYNAMIC TABLE", Scope.SCHEMA, namespace="TABLE"),
     health=Health(
@@ -391,6 +406,7 @@ DYNAMIC_TABLE = ObjectKind(
         set_together={"scheduler": ("targetLag",)},
         before_create_or_alter=_view_columns.move_policies,
     ),
+    adoption=Adoption(check=_adoption_blocker),
     rules=(
         *IN_SCHEMA_RULES,
         TRANSIENT_RETENTION,

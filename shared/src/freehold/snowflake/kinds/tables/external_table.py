@@ -25,7 +25,7 @@ from freehold.snowflake.kinds.common import arns, column_policies
 from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
 from freehold.snowflake.kinds.common.handlers import StagePath, format_stage_path, parse_stage_path
 from freehold.snowflake.kinds.tables import _constraints, column_diff, special_tables, table_columns
-from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
+from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     Health,
@@ -415,6 +415,7 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
 
 EXTERNAL_TABLE = ObjectKind(
     spec=ExternalTableSpec,
+    irrelevant={*DESCRIBED_COLUMNS, "invalid", "invalid_reason", "cloud", "region"},
     only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("EXTERNAL TABLE", Scope.SCHEMA, namespace="TABLE"),

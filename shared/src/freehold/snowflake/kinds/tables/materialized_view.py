@@ -19,7 +19,7 @@ from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns, column_diff, special_tables, table_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
 from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key
-from freehold.snowflake.kinds.tables.table_columns import ObservedColumn
+from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     AlterOptions,
@@ -120,6 +120,7 @@ class MaterializedViewSpec(RenamableSpec, InSchemaSpec):
 
 MATERIALIZED_VIEW = ObjectKind(
     spec=MaterializedViewSpec,
+    irrelevant={*DESCRIBED_COLUMNS, "source_database_name", "source_schema_name", "source_table_name", "invalid"},
     domain=Domain.SCHEMA,
     type=ObjectType("MATERIALIZED VIEW", Scope.SCHEMA, namespace="TABLE"),
     reservations=column_policies.RESERVATIONS,

@@ -25,7 +25,7 @@ from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETEN
 from freehold.snowflake.kinds.tables import _constraints, _search_optimization, column_diff, table_columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
 from freehold.snowflake.kinds.tables.clustering import ClusteringKey, alter_clustering, clustering_key
-from freehold.snowflake.kinds.tables.table_columns import TableColumn
+from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, TableColumn
 from freehold.snowflake.model.capabilities import (
     Adoption,
     AlterOptions,
@@ -227,6 +227,7 @@ _SPECIAL_TABLE_FLAGS: Mapping[str, str] = {
     "is_hybrid": "a hybrid",
     "is_iceberg": "an Iceberg",
     "is_dynamic": "a dynamic",
+    "is_interactive": "an interactive",
 }
 
 
@@ -244,6 +245,7 @@ def _is_from_another_table(row: Row) -> bool:
 
 TABLE = ObjectKind(
     spec=TableSpec,
+    irrelevant={*DESCRIBED_COLUMNS, *_SPECIAL_TABLE_FLAGS, "retention_time", "search_optimization"},
     only_expressions=True,
     domain=Domain.SCHEMA,
     type=ObjectType("TABLE", Scope.SCHEMA),

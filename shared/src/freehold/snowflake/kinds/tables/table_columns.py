@@ -42,6 +42,12 @@ from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
 
+DESCRIBED_COLUMNS = frozenset({
+    "type", "kind", "null?", "default", "primary_key", "unique_key", "expression", "comment", "policy_name",
+    "schema_evolution_record",
+})  # fmt: skip
+"""The columns of DESCRIBE that follow from the columns or the query of a table or view."""
+
 DETAIL = "columns"
 """Key of the column query among a kind's detail queries."""
 

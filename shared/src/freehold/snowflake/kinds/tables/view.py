@@ -14,7 +14,7 @@ from freehold.snowflake.kinds.common import column_policies
 from freehold.snowflake.kinds.common.column_policies import AggregationPolicyUse, JoinPolicyUse, RowAccessPolicyUse
 from freehold.snowflake.kinds.tables import _view_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
-from freehold.snowflake.kinds.tables.table_columns import DETAIL
+from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, DETAIL
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
     Adoption,
@@ -169,6 +169,7 @@ _DESCRIBE = Query(DETAIL, Target.describe)
 
 VIEW = ObjectKind(
     spec=ViewSpec,
+    irrelevant={*DESCRIBED_COLUMNS, "is_materialized"},
     domain=Domain.SCHEMA,
     type=ObjectType("VIEW", Scope.SCHEMA, namespace="TABLE"),
     reservations=column_policies.RESERVATIONS,

@@ -1,0 +1,170 @@
+"""Tests for properties that no field manages, and for objects of another subtype."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Key
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.unknown_properties import HarmlessValues, find_unknown
+from freehold.snowflake.planner.hashes import row_hash
+from tests.harness.claim_records import new_token
+from tests.harness.fakes.estate import Estate
+
+X = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
+ADOPTED = {**X, "managementPolicies": {"adoptionPolicy": "adopt"}}
+QUERY = "SELECT A FROM D.PUBLIC.T"
+ACCOUNT_PRIVILEGES = "CREATE DATABASE, CREATE WAREHOUSE, APPLY AUTHENTICATION POLICY, RESOLVE ALL"
+
+
+@pytest.fixture
+def estate() -> Estate:
+    estate = Estate(["CREATE ROLE R", f"GRANT {ACCOUNT_PRIVILEGES} ON ACCOUNT TO ROLE R"])
+    for each in ("DATABASE D", "WAREHOUSE W", "TABLE D.PUBLIC.T (A INT)"):
+        estate.sql(f"CREATE {each}", "R")
+    estate.warehouse = "W"
+    return estate
+
+
+def add_column(estate: Estate, value: str) -> None:
+    estate.rewrite_rows = lambda text, rows: [{**row, "tier": value} if "SHOW VIEWS" in text else row for row in rows]
+
+
+def unknown(estate: Estate, key: Key) -> object:
+    assert estate.sync_error(key) == ""
+    return estate.stored(key)["status"].get("unknownProperties")
+
+
+async def adopt(estate: Estate, kind: str, statement: str, /, **spec: Any) -> Key:
+    estate.sql(statement, "R")
+    key = estate.apply(kind, "x", {**ADOPTED, **spec})
+    assert (await estate.reconcile(key), estate.sync_error(key)) == ([], "")
+    return key
+
+
+async def adopt_view(estate: Estate) -> Key:
+    return await adopt(estate, "View", f"CREATE VIEW D.PUBLIC.X AS {QUERY}", statement=QUERY)
+
+
+async def confirm_reset(estate: Estate, key: Key, name: str) -> str:
+    """Check that the pending change waits for a token that names a property, and return its statement."""
+    estate.confirm(key, new_token(estate.kube, estate.stored(key), recreate=False))
+    assert await estate.reconcile(key) == []
+    assert estate.sync_error(key).startswith("ConfirmationRequired")
+    assert f"may be reset ({name})" in estate.sync_error(key)
+    (statement,) = await estate.reconcile(estate.confirm(key))
+    assert estate.sync_error(key) == ""
+    return statement
+
+
+async def test_new_query_does_not_silently_reset_the_user_of_a_dynamic_table(estate: Estate) -> None:
+    estate.sql("CREATE USER ETL")
+    estate.sql("GRANT IMPERSONATE ON USER ETL TO ROLE R")
+    create = f"CREATE DYNAMIC TABLE D.PUBLIC.X TARGET_LAG = '1 hour' WAREHOUSE = W EXECUTE AS USER ETL AS {QUERY}"
+    key = await adopt(estate, "DynamicTable", create, targetLag="1 hour", warehouseName="W", query=QUERY)
+    assert len(await estate.reconcile(estate.edit(key, targetLag="2 hours"))) == 1
+    estate.edit(key, query=f"{QUERY} WHERE A > 0")
+    assert (await confirm_reset(estate, key, "execute_as_user")).startswith("CREATE OR ALTER")
+    assert unknown(estate, key) is None
+
+
+@pytest.mark.parametrize("group", [None, {"maxExpiryInDays": 30}])
+async def test_group_with_an_unknown_key_changes_only_with_a_confirmation(estate: Estate, group: object) -> None:
+    name = "require_role_restriction_for_person_users"
+    create = f"CREATE AUTHENTICATION POLICY D.PUBLIC.X PAT_POLICY = ({name} = TRUE)"
+    key = await adopt(estate, "AuthenticationPolicy", create, patPolicy={"maxExpiryInDays": 365})
+    assert len(await estate.reconcile(estate.edit(key, mfaPolicy={"allowedMethods": ["TOTP"]}))) == 1
+    assert "SET PAT_POLICY" in await confirm_reset(estate, estate.edit(key, patPolicy=group), f"pat_policy.{name}")
+
+
+async def test_field_without_an_observer_may_be_set_on_an_adopted_object(estate: Estate) -> None:
+    create = "CREATE STAGE D.PUBLIC.X URL = 's3://b/' ENCRYPTION = (TYPE = 'AWS_SSE_S3')"
+    key = await adopt(estate, "ExternalStage", create, url="s3://b/")
+    assert unknown(estate, key) is None
+    await confirm_reset(estate, estate.edit(key, directory={"enable": True, "autoRefresh": True}), "encryption")
+
+
+async def test_parameter_without_a_field_needs_a_confirmation_instead_of_a_recreation(estate: Estate) -> None:
+    parameter = {"key": "TIER", "value": "false", "level": "FUNCTION"}
+    estate.rewrite_rows = lambda text, rows: [*rows, parameter] if "PARAMETERS IN FUNCTION" in text else rows
+    create = "CREATE FUNCTION D.PUBLIC.X() RETURNS NUMBER AS '1'"
+    key = await adopt(estate, "FunctionSQL", create, returns="NUMBER", body="1")
+    assert (await confirm_reset(estate, estate.edit(key, body="2"), "tier")).startswith("CREATE OR ALTER")
+
+
+async def test_token_for_a_reset_works_once(estate: Estate) -> None:
+    add_column(estate, "GOLD")
+    key = await adopt_view(estate)
+    await confirm_reset(estate, estate.edit(key, statement="SELECT 1 AS A"), "tier")
+    assert estate.claim_specs[0].lifecycle.confirmed_at
+    estate.sql(f"CREATE OR ALTER VIEW D.PUBLIC.X AS {QUERY}", "R")
+    await estate.reconcile(estate.edit(key, statement=QUERY))
+    assert await estate.reconcile(estate.edit(key, statement="SELECT 1 AS A")) == []
+    assert "was used already" in estate.sync_error(key)
+
+
+async def test_drift_is_only_reported_if_its_correction_could_reset_a_property(estate: Estate) -> None:
+    add_column(estate, "GOLD")
+    key = await adopt_view(estate)
+    estate.sql("CREATE OR ALTER VIEW D.PUBLIC.X AS SELECT 1 AS A", "R")
+    assert await estate.reconcile(key) == []
+    assert "may be reset (tier)" in str(estate.stored(key)["status"]["conditions"])
+
+
+@pytest.mark.parametrize(("entry", "is_ignored"), [("tier", True), ("View.tier", True), ("Table.tier", False)])
+async def test_ignored_property_needs_no_confirmation(estate: Estate, entry: str, is_ignored: bool) -> None:
+    estate.apply_provider_config(ignoredProperties=[entry])
+    add_column(estate, "GOLD")
+    key = await adopt_view(estate)
+    assert (unknown(estate, key) is None) == is_ignored
+    assert bool(await estate.reconcile(estate.edit(key, statement="SELECT 1 AS A"))) == is_ignored
+
+
+@pytest.mark.parametrize(("value", "expected"), [("BASIC", None), ("", None), ("GOLD", ["tier"]), ("OFF", ["tier"])])
+async def test_value_of_a_new_object_is_harmless_on_others(estate: Estate, value: str, expected: object) -> None:
+    add_column(estate, "BASIC")
+    await estate.reconcile(new := estate.apply("View", "new", {**X, "name": "NEW", "statement": QUERY}))
+    assert unknown(estate, new) is None
+    add_column(estate, value)
+    assert unknown(estate, await adopt_view(estate)) == expected
+
+
+async def test_existing_object_gives_no_initial_values(estate: Estate) -> None:
+    add_column(estate, "GOLD")
+    estate.sql(f"CREATE VIEW D.PUBLIC.X AS {QUERY}", "R")
+    await estate.reconcile(key := estate.apply("View", "x", {**X, "statement": QUERY}))
+    await estate.reconcile(estate.edit(key, **ADOPTED))
+    assert unknown(estate, key) == ["tier"]
+
+
+def test_column_that_always_differs_has_few_initial_values_and_causes_no_reconcile() -> None:
+    kind, harmless = KINDS["Sequence"], HarmlessValues()
+    rows = [{"id": f"id-{number}"} for number in range(10)]
+    for row in rows:
+        harmless = harmless.with_created(kind, kind.spec.model_validate(X), Observation(row))
+    assert len(harmless.initial) == 4
+    assert len({row_hash(kind, row) for row in rows}) == 1
+
+
+def test_key_of_a_json_column_is_a_property() -> None:
+    kind, row = KINDS["FileFormat"], {"format_options": '{"TYPE": "CSV", "NEW": 1, "UNUSED": false}'}
+    spec = kind.spec.model_validate({**X, "type": "CSV"})
+    assert find_unknown(kind, spec, Observation(row), HarmlessValues()) == ["format_options.new"]
+
+
+@pytest.mark.parametrize(
+    ("kind", "row"),
+    [
+        ("DynamicTable", {"is_iceberg": "true"}),
+        ("DynamicTable", {"refresh_mode": "CUSTOM_INCREMENTAL"}),
+        ("FailoverGroup", {"type": "REPLICATION"}),
+        ("FailoverGroup", {"is_listing_auto_fulfillment_group": "true"}),
+        ("Table", {"is_interactive": "Y"}),
+        ("Warehouse", {"type": "INVENTED"}),
+    ],
+)
+def test_object_of_another_subtype_is_not_adopted(kind: str, row: dict[str, str]) -> None:
+    assert KINDS[kind].adoption.check(Observation(row))

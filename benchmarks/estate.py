@@ -56,7 +56,7 @@ SEED = {
             "roles": {ROLE: {}},
             "users": {USER: {"password": PASSWORD, "roles": [ROLE], "default_role": ROLE}},
             "statements": [
-                f"GRANT MANAGE GRANTS, RESOLVE ALL ON ACCOUNT TO ROLE {ROLE}",
+                f"GRANT MANAGE GRANTS, RESOLVE ALL, IMPORT SHARE ON ACCOUNT TO ROLE {ROLE}",
                 *(f"GRANT ROLE {owner} TO ROLE {ROLE}" for owner in ("SYSADMIN", "USERADMIN")),
             ],
         }

@@ -58,9 +58,10 @@ class SqlAccount(Protocol):
 class DirectConnection:
     """A connection that calls the engine directly."""
 
-    def __init__(self, engine: Engine, role: str = OUR_ROLE) -> None:
+    def __init__(self, engine: Engine, role: str = OUR_ROLE, user: str | None = None) -> None:
         self._engine = engine
-        self._session = engine.session_as(role=role)
+        self._session = engine.session_as(role=role, user=user)
+        self._session.secondary = "NONE"
 
     async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
         parameters = {} if query_tag is None else {"QUERY_TAG": query_tag}

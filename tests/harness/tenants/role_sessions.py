@@ -28,8 +28,10 @@ class _Client(InterceptedClient):
 class RoleSessions(Estate):
     """As in Snowflake, a session has no warehouse if its role may not use it."""
 
+    user: str | None = None
+
     async def connect(self) -> SqlConnection:
-        connection = DirectConnection(self._engine, self.role)
+        connection = DirectConnection(self._engine, self.role, self.user)
         if self.warehouse:
             with suppress(SnowflakeError):
                 await connection.execute(sql.sql("USE WAREHOUSE {name}", name=sql.identifier(self.warehouse)))

@@ -21,6 +21,9 @@ def import_account(
     ctx: typer.Context,
     selected: SelectionOptions,
     options: ManifestOptions,
+    preflight: Annotated[
+        bool, typer.Option("--preflight", help="Only print the SQL that grants what the role lacks for this import.")
+    ] = False,
     unmanaged: Annotated[
         bool, typer.Option("--unmanaged", help="Only list the objects, attachments and grants that no claim selects.")
     ] = False,
@@ -37,7 +40,8 @@ def import_account(
     Options that select objects can be repeated. In a pattern, * matches any characters. As in SQL, a name becomes
     uppercase unless it is in double quotes.
 
-    Exits with 1 if an object could not be converted, and with 2 if nothing was written because of an error.
+    Exits with 1 if anything is not visible or could not be converted, and with 2 if nothing was written because of an
+    error.
     """
     if ctx.invoked_subcommand:
         _reject_given(
@@ -45,8 +49,13 @@ def import_account(
         )
         return
 
-    from freehold_cli.importing.command import import_from_account, list_unmanaged
+    from freehold_cli.importing.command import import_from_account, list_unmanaged, print_preflight
 
+    if preflight:
+        # The options for files are accepted, so that --preflight can be added to any import.
+        _reject_given(ctx, ("unmanaged", "output_format"), "cannot be used with --preflight; remove one")
+        print_preflight(selected, login_options, options)
+        return
     if unmanaged:
         _reject_given(
             ctx,

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from freehold.base.concurrency import run_concurrently
 from freehold.base.sql import Sql
+from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.query_tag import QueryTag
 
@@ -75,4 +76,10 @@ class AccountReader:
         """Return the rows of a SHOW, DESCRIBE or SELECT. Raise SnowflakeError if it fails."""
         if not statement.text.startswith(("SHOW ", "DESCRIBE ", "SELECT ")):
             raise ValueError(f"{statement} is not a query")
-        return await self.snowflake.query(self.settings, statement, TAG)
+        try:
+            return await self.snowflake.query(self.settings, statement, TAG)
+        except SnowflakeError as error:
+            if error.number in NOT_VISIBLE_NUMBERS:
+                # The usual remedy can be a transfer of ownership, which reading never needs.
+                error.remedy = ""
+            raise

@@ -9,6 +9,8 @@ from typing import Any, Self
 Group = tuple[str, ...]
 """The file of a resource, as a folder followed by exact Snowflake names. The layout may merge small files."""
 
+PREFLIGHT_ADVICE = "repeat the command with --preflight, and run the script that it prints"
+
 
 def database_group(database: str) -> Group:
     """Return the file of a database and of the objects directly in it."""
@@ -71,7 +73,7 @@ class ImportResult:
 
     Attributes:
         types_without_kind: The type of each object that no kind manages. A type that is repeated is counted.
-        not_visible: Everything that the role could not list or describe, each as a phrase.
+        not_visible: Everything that the role could not list or describe, each as a phrase. It sets the exit code.
     """
 
     resources: tuple[ImportedResource, ...] = ()

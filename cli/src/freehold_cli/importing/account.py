@@ -11,7 +11,7 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG, RegistrySpec
 from freehold.snowflake.registry.declaration import Declaration, find_registry
 from freehold_cli import console
 from freehold_cli.importers.account.claimed import read_claimed
-from freehold_cli.importers.account.owners import find_missing_roles
+from freehold_cli.importers.account.preflight import Script, plan_script
 from freehold_cli.importers.account.read import NothingSelected, read_account
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.inventory import Inventory
@@ -25,17 +25,26 @@ from freehold_cli.login.session import Login
 
 async def import_account(login: Login, selection: Selection) -> tuple[ImportResult, Installation]:
     """Return the selected part of the account, and the state of the installation. Show progress meanwhile."""
+    claims = await _read_claims(login)
+    async with open_scope(login, selection, claims) as scope:
+        result = await read_account(scope)
+    return result, Installation({each.spec.holder.resource_key for each in claims}, login.permissions)
+
+
+async def preflight_account(login: Login, selection: Selection) -> Script:
+    """Return the script that `import_account` needs. Show progress meanwhile."""
+    async with open_scope(login, selection, await _read_claims(login)) as scope:
+        return await plan_script(scope)
+
+
+async def _read_claims(login: Login) -> Sequence[Claim]:
     try:
-        claims = await read_claims(login)
+        return await read_claims(login)
     except Forbidden:
         console.warning(
             "claimed objects are not skipped, because you may not list claims; ask for freehold-claims-view"
         )
-        claims = []
-    async with open_scope(login, selection, claims) as scope:
-        result, user = await read_account(scope), login.provider_user
-        missing_roles = await find_missing_roles(login.reader, scope.progress, user, result) if user else None
-    return result, Installation({each.spec.holder.resource_key for each in claims}, login.permissions, missing_roles)
+        return []
 
 
 @asynccontextmanager
@@ -58,6 +67,7 @@ async def open_scope(login: Login, selection: Selection, claims: Sequence[Claim]
                 login.provider_role,
                 login.provider_user,
                 login.harmless,
+                warehouse=login.permissions.spec.warehouse if login.permissions else reader.settings.warehouse,
             )
         except NothingSelected as error:
             raise console.fail(str(error), console.EXIT_USAGE) from error

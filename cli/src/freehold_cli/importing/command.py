@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from functools import partial
+
+import typer
+
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli import console
 from freehold_cli.importers.result import ImportResult
@@ -24,6 +28,18 @@ def import_from_account(selected: SelectionOptions, login_options: LoginOptions,
 
     found = run_with_login(read, login_options, provider_config=options.provider_config, namespace=options.namespace)
     output.finish(*found)
+
+
+def print_preflight(selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions) -> None:
+    """Print the script that a complete import needs. Exit with 1 if the script may not be enough."""
+    plan = partial(account.preflight_account, selection=_parse_selection(selected))
+    script = run_with_login(plan, login_options, provider_config=options.provider_config, namespace=options.namespace)
+    for line in script.lines():
+        typer.echo(console.escape_unprintable(line))
+    for problem in script.problems:
+        console.error(problem)
+    if script.problems:
+        raise typer.Exit(1)
 
 
 def list_unmanaged(

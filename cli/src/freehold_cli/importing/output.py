@@ -16,7 +16,6 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from itertools import accumulate
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import typer
 
@@ -25,13 +24,10 @@ from freehold.kube.objects import Key
 from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold_cli import console
 from freehold_cli.importers.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
-from freehold_cli.importers.result import ImportResult
+from freehold_cli.importers.result import PREFLIGHT_ADVICE, ImportResult
 from freehold_cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
 from freehold_cli.manifest_files import read_documents
 from freehold_cli.options import ManifestOptions
-
-if TYPE_CHECKING:  # It loads the Snowflake driver, which the offline importers do not need.
-    from freehold_cli.importers.account.owners import MissingRoles
 
 _EXAMPLES_WIDTH = 60
 _LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
@@ -45,12 +41,10 @@ class Installation:
     Attributes:
         applied: The resources that hold claims. An import lacks them, so their manifests are never replaced.
         permissions: Those that the ProviderConfig gives to the manifests. None if it is not known.
-        missing_roles: The values of useRole that its user cannot use. None if there are none, or it is not known.
     """
 
     applied: Collection[Key] = ()
     permissions: Permissions | None = None
-    missing_roles: MissingRoles | None = None
 
 
 @dataclass(frozen=True)
@@ -65,7 +59,7 @@ class Output:
             check_folder(self.options.out, force=self.options.force)
 
     def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
-        """Write the folder and print the summary. Exits with 1 if anything could not be converted."""
+        """Write the folder and print the summary. Exits with 1 if the folder is incomplete."""
         installation, options = installation or Installation(), self.options
         rendering = RenderOptions(options.namespace, options.provider_config, options.observe, options.layout)
         folder = render_folder(result, rendering)
@@ -106,9 +100,11 @@ def check_names(namespace: str | None, provider_config: str | None) -> None:
 
 
 def exit_on_failures(result: ImportResult) -> None:
-    """List everything that could not be converted, and exit with 1 if there is any."""
+    """List everything that could not be converted, and exit with 1 if there is any, or if anything is not visible."""
     for each in sorted(set(result.failures), key=lambda each: (each.source, each.reason)):
         console.error(f"{each.source}: {each.reason}")
+    if result.not_visible:
+        raise console.fail(f"the import is incomplete, because not everything is visible; {PREFLIGHT_ADVICE}")
     if result.failures:
         raise console.fail(f"{pluralize(len(set(result.failures)), 'item')} could not be converted")
 
@@ -152,19 +148,8 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         console.print_fields([(rule, format_names(entries)) for rule, entries in lists.items()])
     if sections:
         typer.echo(f"The complete lists are at the end of {folder.requirements_path}.")
-    if installation.missing_roles:
-        _print_missing_roles(installation.missing_roles)
-    if folder.files:
+    if folder.files and not result.not_visible:
         typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
-
-
-def _print_missing_roles(missing: MissingRoles) -> None:
-    problem = "cannot use" if missing.is_certain else "has grants that are not visible, and may be unable to use"
-    _print_heading(
-        f"\nUser {missing.user.name} {problem} these roles in useRole. Grant them, or select others with --owner:"
-    )
-    for role in missing.roles:
-        typer.echo(console.escape_unprintable(f"GRANT {role} TO {missing.user};"))
 
 
 def _examples(sources: Sequence[str]) -> str:

@@ -47,20 +47,18 @@ def run(estate: Estate, out: Path, **login: Any) -> Result:
         (("SYSADMIN TO ROLE TEAM", "TEAM TO ROLE R"), False),
     ],
 )
-def test_summary_names_the_owners_that_the_user_cannot_use(
+def test_owner_that_the_user_cannot_use_is_a_failure(
     estate: Estate, tmp_path: Path, grants: tuple[str, ...], is_missing: bool
 ) -> None:
     for each in grants:
         estate.sql(f"GRANT ROLE {each}")
-    printed = run(estate, tmp_path, provider_user="U").stdout
-    assert [each for each in printed.splitlines() if "GRANT ROLE" in each] == [
-        "GRANT ROLE SYSADMIN TO USER U;"
-    ] * is_missing
-    assert ("User U cannot use" in printed) is is_missing
+    result = run(estate, tmp_path, provider_user="U")
+    assert result.exit_code == is_missing
+    assert ("database SHOP: user U cannot use its owner SYSADMIN" in result.stderr) is is_missing
 
 
-def test_summary_states_that_the_roles_of_the_user_are_not_visible(estate: Estate, tmp_path: Path) -> None:
-    assert "User HIDDEN has grants that are not visible" in run(estate, tmp_path, provider_user="HIDDEN").stdout
+def test_roles_of_the_user_that_are_not_visible_count_as_missing(estate: Estate, tmp_path: Path) -> None:
+    assert "user HIDDEN cannot use its owner SYSADMIN" in run(estate, tmp_path, provider_user="HIDDEN").stderr
 
 
 def test_summary_omits_allowed_entries_and_the_files_keep_them(estate: Estate, tmp_path: Path) -> None:

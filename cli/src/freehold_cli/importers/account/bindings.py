@@ -12,6 +12,8 @@ from typing import Any
 from pydantic import ValidationError
 
 from freehold.base.identity import Binding, Name, namespace_class_of
+from freehold.base.sql import Sql
+from freehold.snowflake.access.held import Principal
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import BindingSearch, FoundBinding
@@ -22,6 +24,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold_cli.importers import specs
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.objects import kinds_by_listing, reserved_hashes
+from freehold_cli.importers.account.owners import NoUsableRole, role_for_binding, why_left_to_administrator
 from freehold_cli.importers.account.scope import ImportScope, describe, is_relation, is_system_object
 from freehold_cli.importers.account.values import NotConvertible, observed_spec
 from freehold_cli.importers.inventory import ListedObject, ListedType, is_rejection
@@ -32,13 +35,30 @@ _ACCOUNT = Target("ACCOUNT", ())
 
 
 @dataclass(frozen=True, slots=True)
-class _Lookup:
-    """One statement of a search."""
+class Lookup:
+    """One statement of a search.
+
+    Attributes:
+        owner: The owner of the target, if the target holds the bindings.
+        schemas: The sorted schemas with objects of the type that the search requires.
+    """
 
     kind: Kind
     search: BindingSearch
     target: Target
-    database: str
+    owner: Principal | None
+    schemas: Sequence[tuple[str, ...]]
+
+    @property
+    def query(self) -> Sql:
+        database = next((each[0] for each in self.schemas if each), "")
+        return self.search.query(self.target, database)
+
+    @property
+    def subject(self) -> str:
+        """The target as messages name it."""
+        target = self.target
+        return describe(target.object_type, Name(target.parts, target.arguments)) if target.parts else "the account"
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,44 +71,53 @@ class BindingImporter:
 
     async def read(self) -> ImportResult:
         """Return a resource for each binding, or the reason that it has none."""
-        kinds = [each for each in KINDS.values() if self.scope.is_requested(each)]
-        lookups = [
-            each for kind in kinds for search in kind.imports.searches for each in await self._plan(kind, search)
-        ]
-        results = await self.scope.progress.map("Reading attachments", self._look_up, lookups)
+        results = await self.scope.progress.map("Reading attachments", self._look_up, await self.lookups())
         return ImportResult.merge(results)
 
-    async def _plan(self, kind: Kind, search: BindingSearch) -> list[_Lookup]:
+    async def lookups(self) -> list[Lookup]:
+        """Return the statements that find the bindings. Those on the objects of administrators are left out."""
+        kinds = [each for each in KINDS.values() if self.scope.is_requested(each)]
+        return [each for kind in kinds for search in kind.imports.searches for each in await self._plan(kind, search)]
+
+    async def _plan(self, kind: Kind, search: BindingSearch) -> list[Lookup]:
         scope, required = self.scope, list[ListedObject]()
         for listed, kinds in kinds_by_listing().items():
             if kinds[0].object_type == search.requires and not (required := [*await scope.inventory.objects(listed)]):
                 return []
+        schemas = sorted({each.parts[:-1] for each in required})
         if search.requires in search.types:
             # A policy can be attached to selected objects from any schema.
-            targets = [Target(search.requires, each.parts) for each in required]
-        else:
-            targets = [_ACCOUNT] if _ACCOUNT.object_type in search.types and scope.selection.is_whole_account else []
-            for listed, kinds in kinds_by_listing().items():
-                # Each table would cost a statement.
-                is_wanted = kind.name in scope.selection.kinds or not is_relation(kinds[0])
-                if kinds[0].securable in search.types and is_wanted:
-                    targets += await self._holders(listed, kinds[0])
-        return [_Lookup(kind, search, each, required[0].parts[0] if required else "") for each in targets]
+            return [Lookup(kind, search, Target(search.requires, each.parts), None, schemas) for each in required]
+        holders: list[tuple[Target, Principal | None]] = []
+        if _ACCOUNT.object_type in search.types and scope.selection.is_whole_account:
+            holders.append((_ACCOUNT, None))
+        for listed, kinds in kinds_by_listing().items():
+            # Each table would cost a statement.
+            is_wanted = kind.name in scope.selection.kinds or not is_relation(kinds[0])
+            if kinds[0].securable in search.types and is_wanted:
+                holders += await self._holders(listed, kinds[0])
+        return [Lookup(kind, search, target, owner, schemas) for target, owner in holders]
 
-    async def _holders(self, listed: ListedType, kind: Kind) -> Sequence[Target]:
-        return [
-            Target(kind.securable, each.parts, each.name.arguments)
-            for each in await self.scope.listed(listed, kind.object_type)
-            if not is_system_object(kind, each)
-            and not kind.unreadable_reason(each.row)
-            and not (is_relation(kind) and kind.adoption.check(Observation(each.row)))
-        ]
+    async def _holders(self, listed: ListedType, kind: Kind) -> Sequence[tuple[Target, Principal | None]]:
+        """Return the selected objects that can hold a binding, each with its owner."""
+        scope, holders = self.scope, []
+        for each in await scope.listed(listed, kind.object_type):
+            if is_system_object(kind, each) or (is_relation(kind) and kind.adoption.check(Observation(each.row))):
+                continue
+            target = Target(kind.securable, each.parts, each.name.arguments)
+            owner = await self.details.owning_role(kind, target, each.row)
+            if owner in scope.excluded_principals and owner != scope.role:
+                continue  # a marker of the registry
+            is_selected = scope.selection.has_owner(await self.details.owner(kind, target, each.row))
+            if is_selected and not await why_left_to_administrator(scope, owner):
+                holders.append((target, owner))
+        return holders
 
-    async def _look_up(self, lookup: _Lookup) -> ImportResult:
+    async def _look_up(self, lookup: Lookup) -> ImportResult:
         kind, target = lookup.kind, lookup.target
-        source = f"{kind.name} of {_describe(target)}"
+        source = f"{kind.name} of {lookup.subject}"
         try:
-            rows = await self.details.shared(lookup.search.query(target, lookup.database))
+            rows = await self.details.shared(lookup.query)
             found = {repr(each): each for row in rows for each in lookup.search.read(target, row)}
             return ImportResult.merge([await self._read(kind, each) for each in found.values()])
         except SnowflakeError as error:
@@ -110,7 +139,8 @@ class BindingImporter:
         identity, target = scope.identity(kind.object_class, binding), kind.target_for(binding)
         if identity.hash in self.reserved:
             return ImportResult()
-        if reason := scope.claimed.reason(identity):
+        system_role = Principal.role((kind.system_role,)) if kind.system_role else None
+        if reason := scope.claimed.reason(identity) or await why_left_to_administrator(scope, system_role):
             return ImportResult(skipped=(Skipped(source, reason),))
         observation = await reader.snowflake.observe(
             reader.settings, kind, target, "deep", TAG, details=kind.query_names
@@ -119,15 +149,15 @@ class BindingImporter:
             return ImportResult(not_visible=(f"{source}: {observation.unreadable}",) if observation else ())
         try:
             observed = observed_spec(kind, found.values, observation)
-        except NotConvertible as error:
+            role = await role_for_binding(scope, kind, target)
+        except (NotConvertible, NoUsableRole) as error:
             return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),))
         hashes = set(reserved_hashes(scope, kind, target, observed.spec))
         if not hashes.isdisjoint(self.reserved):
             return ImportResult()
         if hashes & scope.claimed.hashes:
             return ImportResult(skipped=(Skipped(source, "already claimed"),))
-        # The owner of the object may not see the policy or tag, and would then set it again.
-        spec = {**observed.values, **scope.use_role(kind.system_role or reader.session.role)}
+        spec = {**observed.values, **scope.use_role(role.name)}
         return ImportResult(
             (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),)
         )
@@ -160,7 +190,3 @@ def _name_parts(binding: Name | Binding, values: tuple[str, ...]) -> tuple[str, 
     """Return the parts of the objects that a binding names, or else its identifying values."""
     names = binding.names if isinstance(binding, Binding) else ()
     return tuple(part for _, name in names for part in name.parts) or values
-
-
-def _describe(target: Target) -> str:
-    return describe(target.object_type, Name(target.parts, target.arguments)) if target.parts else "the account"

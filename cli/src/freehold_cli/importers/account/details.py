@@ -8,8 +8,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from freehold.base import sql
-from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
+from freehold.snowflake.access.held import Principal
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.model.capabilities import DetailListing, Query
@@ -17,6 +17,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Row, parse_parameters
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
+from freehold.snowflake.observer.observer import parse_owner
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.inventory import ListedType, is_rejection
 
@@ -52,27 +53,41 @@ class Details:
                 observation = replace(observation, parameters=parse_parameters(rows))
             except SnowflakeError as error:
                 errors.append(_rejection(error))
+        return await self.add(kind, target, observation, self.queries(kind, observation.row), errors)
+
+    @staticmethod
+    def queries(kind: Kind, row: Row) -> tuple[Query, ...]:
+        """Return the queries of `add_all` for the object in a row."""
         fields = (inner for each in kind.fields for inner in (each, *getattr(each.property.items, "attributes", ())))
         names = {name for each in fields for name in each.property.details}
-        for_import = (*kind.imports.queries, *kind.imports.related(observation.row))
+        for_import = (*kind.imports.queries, *kind.imports.related(row))
         queries = (*(each for each in kind.queries if each.name in names), *for_import)
-        return await self.add(kind, target, observation, (*queries, *kind.health.queries), errors)
+        return (*queries, *kind.health.queries)
 
     async def owner(self, kind: Kind, target: Target, row: Row) -> str | None:
-        """Return the account role that owns an object, or None. Without an owner column, its grants are read."""
+        """Return the exact name of the `owning_role` if that is an account role, or None."""
+        owner = await self.owning_role(kind, target, row)
+        return owner.parts[0] if owner and owner.type == "ROLE" else None
+
+    async def owning_role(self, kind: Kind, target: Target, row: Row) -> Principal | None:
+        """Return the role or database role that owns an object, or None. Without an owner column, grants are read."""
         if "owner" in row:
-            return Observation(row).owner if row.get("owner_role_type") in (None, "", "ROLE") else None
+            return _as_role(target, row.get("owner_role_type") or "ROLE", row["owner"])
         query = sql.sql("SHOW GRANTS ON {type} {name}", type=sql.keywords(kind.securable), name=target.name)
         try:
-            grants = await self.scope.reader.query(query)
+            grants = await self.shared(query)
         except SnowflakeError as error:
             _rejection(error)
             return None
-        owners = (each for each in grants if (each.get("privilege"), each.get("granted_to")) == ("OWNERSHIP", "ROLE"))
-        return next((unquote(str(each["grantee_name"])) for each in owners), None)
+        owners = (each for each in grants if each.get("privilege") == "OWNERSHIP")
+        return next((_as_role(target, each.get("granted_to"), each["grantee_name"]) for each in owners), None)
+
+    async def is_empty(self, query: Query, row: Row) -> bool:
+        """Return True if a query need not be sent for the object in a row."""
+        return query.empty_for(row) or (bool(query.requires) and not await self._has_any(query.requires))
 
     async def _read(self, query: Query, target: Target, row: Row) -> tuple[Row, ...]:
-        if query.empty_for(row) or (query.requires and not await self._has_any(query.requires)):
+        if await self.is_empty(query, row):
             return ()
         if query.listing and query.listing.compared is None:
             statement = query.listing.build(target.parts[:-1])
@@ -103,6 +118,12 @@ class Details:
             if await self.scope.inventory.objects(ListedType(each, Scope.SCHEMA)):
                 return True
         return False
+
+
+def _as_role(target: Target, role_type: object, shown: object) -> Principal | None:
+    if not shown or role_type not in ("ROLE", "DATABASE_ROLE"):
+        return None
+    return Principal.role(parse_owner(target, role_type, shown).parts)
 
 
 def _rejection(error: SnowflakeError) -> str:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from freehold.base.identity import Identity, Name
+from freehold.snowflake.access.held import Principal
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Broken, Unmanageable
 from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
@@ -15,6 +16,7 @@ from freehold.snowflake.model.property import Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.unknown_properties import find_unknown
 from freehold_cli.importers.account.details import Details
+from freehold_cli.importers.account.owners import NoUsableRole, role_for_object, why_left_to_administrator
 from freehold_cli.importers.account.scope import LOGIN_REASON, ImportScope, describe, is_system_object
 from freehold_cli.importers.account.values import (
     NotConvertible,
@@ -76,9 +78,9 @@ class ObjectImporter:
         """Return each selected object that has no owner in Freehold, with its type. Only the listings are read."""
         selection, found = self.scope.selection, dict[Identity, tuple[str, ListedObject]]()
         for kinds, listed in await self._list():
-            first, observation = kinds[0], Observation(listed.row)
+            first = kinds[0]
             identity = self.scope.identity(first.object_class, listed.name)
-            possible = [each for each in kinds if each.adoption.queries or each.adoption.check(observation) is None]
+            possible = _possible_kinds(kinds, listed)
             is_selected = not selection.kinds or any(selection.has_kind(each.name) for each in possible)
             is_default = listed.parts[-1] in first.adoption.builtin_names
             if not is_selected or is_default or self._reason_to_skip(kinds, listed, identity) not in ("", _ON_REQUEST):
@@ -90,6 +92,25 @@ class ObjectImporter:
             if selection.has_owner(owner) and (possible or identity not in found):
                 found[identity] = (possible[0] if len(possible) == 1 else first).object_type, listed
         return list(found.values())
+
+    async def candidates(self) -> list[tuple[Kind, ListedObject, Principal | None]]:
+        """Return the objects that `read` considers, each with its owner, for every kind that its row allows."""
+        scope, details = self.scope, self.details
+
+        async def read(
+            kinds: Sequence[Kind], listed: ListedObject
+        ) -> list[tuple[Kind, ListedObject, Principal | None]]:
+            first, target = kinds[0], kinds[0].target_for(listed.name)
+            possible = [each for each in _possible_kinds(kinds, listed) if scope.is_requested(each)]
+            if not possible or self._reason_to_skip(kinds, listed, scope.identity(first.object_class, listed.name)):
+                return []
+            if not scope.selection.has_owner(await details.owner(first, target, listed.row)):
+                return []
+            owner = await details.owning_role(first, target, listed.row)
+            return [(each, listed, owner) for each in possible]
+
+        found = await scope.progress.map("Checking owners", lambda each: read(*each), await self._list())
+        return [each for objects in found for each in objects]
 
     async def _list(self) -> list[tuple[Sequence[Kind], ListedObject]]:
         """Return the selected rows, each with the kinds that its SHOW lists."""
@@ -117,14 +138,17 @@ class ObjectImporter:
         def hidden(reason: str) -> _Outcome:
             return _Outcome(identity, ImportResult(not_visible=(f"{source}: {reason}",)))
 
-        needs_owner = bool(scope.selection.owners)
-        owner = await self.details.owner(first, target, listed.row) if needs_owner else None
-        if not scope.selection.has_owner(owner):
+        if scope.selection.owners and not scope.selection.has_owner(
+            await self.details.owner(first, target, listed.row)
+        ):
             return _Outcome(identity)
         # Columns such as is_current describe this session, not the one that will adopt the object.
         observation = Observation({key: each for key, each in listed.row.items() if key not in SESSION_COLUMNS})
         if reason := self._reason_to_skip(kinds, listed, identity):
             return skip(reason, is_recognized=first.adoption.check(observation) is None)
+        owner = await self.details.owning_role(first, target, listed.row)
+        if reason := await why_left_to_administrator(scope, owner):
+            return skip(reason)
         if reason := first.unreadable_reason(listed.row):
             return hidden(reason)
         for kind in kinds:
@@ -139,9 +163,8 @@ class ObjectImporter:
             return skip(str(denial), is_recognized=False)
         if not scope.is_requested(kind := accepted[0]):
             return _Outcome(identity)
-        owner = owner if needs_owner else await self.details.owner(kind, target, listed.row)
         observation = await self.details.add_all(kind, target, observation, errors)
-        return _Outcome(identity, self._convert(kind, listed.name, observation, owner, errors))
+        return _Outcome(identity, await self._convert(kind, listed.name, observation, owner, errors))
 
     def _reason_to_skip(self, kinds: Sequence[Kind], listed: ListedObject, identity: Identity) -> str:
         """Return a reason that needs no statement, or an empty string."""
@@ -158,8 +181,8 @@ class ObjectImporter:
             return reason
         return "" if any(map(scope.is_requested, kinds)) else _ON_REQUEST
 
-    def _convert(
-        self, kind: Kind, name: Name, observation: Observation, owner: str | None, errors: Sequence[str]
+    async def _convert(
+        self, kind: Kind, name: Name, observation: Observation, owner: Principal | None, errors: Sequence[str]
     ) -> ImportResult:
         source, target = describe(kind.object_type, name), kind.target_for(name)
         not_visible = tuple(f"details of {source}: {each}" for each in errors[:1])
@@ -180,9 +203,17 @@ class ObjectImporter:
         unknown = ", ".join(find_unknown(kind, found.spec, observation, self.scope.harmless))
         if name.parts[-1] in kind.adoption.builtin_names and found.values == identity and not unknown:
             return ImportResult(skipped=(Skipped(source, SYSTEM_OBJECT),))
+        try:
+            role = await role_for_object(self.scope, kind, target, found.spec, owner)
+        except NoUsableRole as error:
+            return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),), not_visible=not_visible)
         self.reserved.update(reserved_hashes(self.scope, kind, target, found.spec))
-        spec = {**found.values, **self.scope.use_role(owner or kind.system_role)}
-        notes = (*found.notes, *["Some fields may be missing, because the role could not read them."] * bool(errors))
+        spec = {**found.values, **self.scope.use_role(role.name)}
+        notes = (
+            *found.notes,
+            *role.notes,
+            *["Some fields may be missing, because the role could not read them."] * bool(errors),
+        )
         resource = ImportedResource(kind.name, name.parts, spec, notes, source=source)
         return replace(_with_unknown_properties(resource, unknown), not_visible=not_visible)
 
@@ -225,6 +256,16 @@ def reserved_hashes(scope: ImportScope, kind: Kind, target: Target, spec: Snowfl
     """Yield the hashes of the bindings that a spec sets through its fields."""
     for each in kind.reservations:
         yield from (scope.identity(each.namespace, binding).hash for binding in each.declared(target, spec))
+
+
+def _possible_kinds(kinds: Sequence[Kind], listed: ListedObject) -> list[Kind]:
+    """Return the kinds that the row alone does not rule out."""
+    observation = Observation({key: each for key, each in listed.row.items() if key not in SESSION_COLUMNS})
+    return [
+        each
+        for each in kinds
+        if each.adoption.queries or each.unreadable_reason(listed.row) or each.adoption.check(observation) is None
+    ]
 
 
 def _is_in_account(kind: Kind, listed: ListedObject, account: str) -> bool:

@@ -1,41 +1,147 @@
-"""The values of useRole that the user of a ProviderConfig cannot use."""
+"""The choice of useRole: a role that the ProviderConfig's user can use, and that can read the object."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from freehold.snowflake.access.held import PUBLIC, Principal
-from freehold_cli.importers.access.listing import GrantReader
-from freehold_cli.importers.reader import AccountReader, Progress
-from freehold_cli.importers.result import ImportResult
+from freehold.base.sql import Sql
+from freehold.snowflake.access.held import HeldGrant, Principal
+from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
+from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.property import Target
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import touched_objects
+from freehold.snowflake.planner.diff import required_detail_queries
+from freehold.snowflake.planner.role_script import required_account_privileges
+from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
+from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.tenancy.request import code_field
+from freehold_cli.importers.account.roles import container_usage, on_account
+from freehold_cli.importers.account.scope import ImportScope
+from freehold_cli.importers.result import PREFLIGHT_ADVICE
+
+# SECURITYADMIN adds little to MANAGE GRANTS, and owns the roles and users of many accounts.
+_NEVER_GRANTED = frozenset(Principal.role((each,)) for each in PRIVILEGED_ROLES - {"SECURITYADMIN"})
+
+
+class NoUsableRole(Exception):
+    """No role can manage an object. The message has the reason and the remedy."""
 
 
 @dataclass(frozen=True, slots=True)
-class MissingRoles:
-    """The sorted roles that were not found among those of a user.
+class UseRole:
+    """The exact name of the role of a resource, and comments for its manifest. None is the ProviderConfig's role."""
 
-    Attributes:
-        is_certain: False if some grants could not be read, so that the user may still inherit the roles.
+    name: str | None
+    notes: tuple[str, ...] = ()
+
+
+def needs_warehouse(query: Sql) -> bool:
+    """Return True for a query of the Information Schema. SHOW and DESCRIBE run without a warehouse."""
+    return ".INFORMATION_SCHEMA." in query.text
+
+
+async def is_administrator(scope: ImportScope, role: Principal) -> bool:
+    """Return True for ACCOUNTADMIN, a role of the organization, or a role that inherits one. Freehold asks for none."""
+    if role.type != "ROLE" or role.parts[0] in SYSTEM_ROLES:
+        return role in _NEVER_GRANTED
+    return await scope.roles.inherits(role, _NEVER_GRANTED)
+
+
+async def why_left_to_administrator(scope: ImportScope, owner: Principal | None) -> str:
+    """Return the reason to skip the objects of an administrator role that Freehold lacks, or an empty string.
+
+    Every account has some, such as its first user. They are not skipped if --owner names the role.
     """
+    if owner is None or owner.parts[0] in scope.selection.owners or await _can_use(scope, owner):
+        return ""
+    return f"only {owner.name} can manage it" if await is_administrator(scope, owner) else ""
 
-    user: Principal
-    roles: tuple[Principal, ...]
-    is_certain: bool
+
+async def role_for_object(
+    scope: ImportScope, kind: Kind, target: Target, spec: SnowflakeSpec, owner: Principal | None
+) -> UseRole:
+    """Return the owner if it can read its object, and otherwise Freehold's role. Raise NoUsableRole."""
+    if owner is None:
+        return UseRole(kind.system_role or None)
+    if scope.provider_user and not await _can_use(scope, owner):
+        raise NoUsableRole(f"user {scope.provider_user} cannot use its owner {owner.name}; {PREFLIGHT_ADVICE}")
+    notes: tuple[str, ...] = ()
+    if owner.type == "ROLE":
+        missing = await _missing_for_object(scope, owner, kind, target, spec)
+        if missing is None:
+            return UseRole(owner.parts[0])
+        problem = f"its owner {owner.name} lacks {missing.grant.privilege} on {missing.securable}"
+        if code_field(kind, spec):
+            # An edit could replace the object, whose code would then run with the privileges of Freehold's role.
+            raise NoUsableRole(f"{problem}, and code must keep its owner; run GRANT {missing}")
+        notes = (f"It is managed with role {scope.role.name}, because {problem}.",)
+    if not await scope.roles.inherits(scope.role, [owner]):
+        raise NoUsableRole(f"role {scope.role.name} must inherit its owner {owner.name}; {PREFLIGHT_ADVICE}")
+    _raise_if_missing(await _missing_for_object(scope, scope.role, kind, target, spec))
+    return UseRole(scope.role.parts[0], notes)
 
 
-async def find_missing_roles(
-    reader: AccountReader, progress: Progress, user: str, result: ImportResult
-) -> MissingRoles | None:
-    """Return the roles in useRole that a user neither has nor inherits, or None if there are none.
+async def role_for_binding(scope: ImportScope, kind: Kind, target: Target) -> UseRole:
+    """Return Freehold's role, unless the kind needs a system role. Raise NoUsableRole.
 
-    The hierarchy below the user is read only until all roles are found. Raises as `GrantReader` does.
+    The owner of the object may not see the policy or tag, and would then set it again.
     """
-    used = {Principal.role((role,)) for each in result.resources if (role := each.spec.get("useRole"))}
-    subject, grants = Principal("USER", (user,)), GrantReader(reader.query, reader.session.role)
-    found, latest = {subject, PUBLIC}, {subject, PUBLIC}
-    while latest and not used <= found:
-        listings = await progress.map("Checking owners", grants.grants_to, sorted(latest))
-        granted = (held.granted_role for each in listings for held in each)
-        latest = {each for each in granted if each and each.type == "ROLE"} - found
-        found |= latest
-    return None if used <= found else MissingRoles(subject, tuple(sorted(used - found)), not grants.incomplete)
+    if kind.system_role:
+        return UseRole(kind.system_role)
+    if scope.role.parts[0] != scope.reader.session.role:
+        names = target.binding.names if target.binding else ()
+        needs = [grant for _, name in names for grant in container_usage(name.parts[:-1])]
+        needs += map(on_account, sorted(required_account_privileges(kind)))
+        needs += await _warehouse_usage(scope, [kind.build_show(target)])
+        _raise_if_missing(await _first_missing(scope, scope.role, needs))
+    return UseRole(scope.role.parts[0])
+
+
+async def _can_use(scope: ImportScope, role: Principal) -> bool:
+    if await scope.roles.inherits(scope.role, [role]):
+        return True
+    return await scope.roles.inherits(Principal("USER", (scope.user,)), [role]) if scope.provider_user else False
+
+
+def _raise_if_missing(missing: HeldGrant | None) -> None:
+    if missing:
+        problem = f"role {missing.grantee.name} lacks {missing.grant.privilege} on {missing.securable}"
+        raise NoUsableRole(f"{problem}; {PREFLIGHT_ADVICE}")
+
+
+async def _missing_for_object(
+    scope: ImportScope, role: Principal, kind: Kind, target: Target, spec: SnowflakeSpec
+) -> HeldGrant | None:
+    """Return a privilege besides ownership that a role lacks for the queries of the controller, or None."""
+    names = required_detail_queries(kind, spec, ())
+    queries = [each for each in kind.queries if each.name in names]
+    needs = container_usage(target.parts[:-1])
+    needs += await _warehouse_usage(scope, [each.build(target) for each in queries])
+    if kind.show.required_privilege:
+        needs.append(on_account(kind.show.required_privilege))
+    if listed := {plural for each in queries for plural in each.requires}:
+        # POLICY_REFERENCES omits the policies that the role may not apply.
+        for each in touched_objects(spec, {}):
+            is_policy = each.type in SECURABLES and SECURABLES[each.type].plural in listed
+            if is_policy and not await scope.roles.has(role, on_account(f"APPLY {each.type}")):
+                needs.append(Grant("APPLY", each.type, each.name))
+    return await _first_missing(scope, role, needs)
+
+
+async def _warehouse_usage(scope: ImportScope, queries: Iterable[Sql]) -> Sequence[Grant]:
+    """Return the privilege on the ProviderConfig's warehouse, if that ProviderConfig is known and a query needs it."""
+    if not (scope.provider_user and any(map(needs_warehouse, queries))):
+        return ()
+    if warehouse := await scope.find_warehouse():
+        return (Grant("USAGE", "WAREHOUSE", (warehouse,)),)
+    raise NoUsableRole(f"reading it needs a warehouse, and the ProviderConfig has none; {PREFLIGHT_ADVICE}")
+
+
+async def _first_missing(scope: ImportScope, role: Principal, needs: Iterable[Grant]) -> HeldGrant | None:
+    for each in needs:
+        if not await scope.roles.has(role, each):
+            return HeldGrant(role, each)
+    return None

@@ -12,6 +12,7 @@ from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, SecurableScope
 from freehold_cli.importers.account.bindings import BindingImporter
 from freehold_cli.importers.account.details import Details
+from freehold_cli.importers.account.needs import describe_filtered, find_needs
 from freehold_cli.importers.account.objects import ObjectImporter, kinds_by_listing
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.grants import read_access
@@ -48,7 +49,7 @@ async def read_account(scope: ImportScope) -> ImportResult:
             provisioners=scope.provisioners,
         ),
     ]
-    not_visible = await describe_gaps(scope)
+    not_visible = (*await describe_filtered(scope, await find_needs(scope, details)), *await describe_gaps(scope))
     types = tuple(each for each, _ in await objects_without_kind(scope))
     result = ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
     return replace(result, not_visible=tuple(by_cause(result.not_visible)))

@@ -2,18 +2,30 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
-from freehold.base.identifiers import qualified_as_needed, with_arguments
+from freehold.base import sql
+from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
 from freehold.base.identity import Binding, Identity, Name
 from freehold.snowflake.access.held import Principal
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.unknown_properties import HarmlessValues
 from freehold_cli.importers.account.claimed import Claimed
-from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
+from freehold_cli.importers.account.roles import RoleGrants
+from freehold_cli.importers.inventory import (
+    Inventory,
+    ListedObject,
+    ListedType,
+    is_rejection,
+    is_system_database,
+    kind_of,
+)
 from freehold_cli.importers.reader import AccountReader, Progress
 from freehold_cli.importers.selection import Selection
 
@@ -23,7 +35,7 @@ _MAX_DATABASE_LISTINGS = 5
 """For more selected databases than this, one listing of the whole account is faster."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class ImportScope:
     """The inputs of one import.
 
@@ -31,6 +43,7 @@ class ImportScope:
         provider_role: The role of the ProviderConfig that will apply the manifests. None if it is not known.
         provider_user: Its user. None if it is not known.
         harmless: The values of unknown properties that it accepts.
+        warehouse: The warehouse in its spec. If the spec is not known, that of the login.
     """
 
     reader: AccountReader
@@ -41,6 +54,42 @@ class ImportScope:
     provider_role: str | None = None
     provider_user: str | None = None
     harmless: HarmlessValues = field(default_factory=HarmlessValues)
+    warehouse: str | None = None
+
+    @property
+    def role(self) -> Principal:
+        """Freehold's role: that of the ProviderConfig, or else that of the login."""
+        return Principal.role((self.provider_role or self.reader.session.role,))
+
+    @property
+    def user(self) -> str:
+        """Freehold's user: that of the ProviderConfig, or else that of the login."""
+        return self.provider_user or self.reader.session.user
+
+    @cached_property
+    def roles(self) -> RoleGrants:
+        """The grants that decide which role can read and manage an object."""
+        return RoleGrants(self.reader)
+
+    async def find_warehouse(self) -> str | None:
+        """Return the exact name of the warehouse of Freehold's sessions, or None. It need not exist."""
+        return self.warehouse or await self._default_warehouse
+
+    @cached_property
+    def _default_warehouse(self) -> asyncio.Task[str | None]:
+        return asyncio.create_task(self._read_default_warehouse())
+
+    async def _read_default_warehouse(self) -> str | None:
+        try:
+            rows = await self.reader.query(sql.sql("DESCRIBE USER {name}", name=sql.identifier(self.user)))
+            values = [each.get("value") for each in rows if each.get("property") == "DEFAULT_WAREHOUSE"]
+        except SnowflakeError as error:
+            if not is_rejection(error):
+                raise
+            # Only the user and its owner can describe it, but MANAGE GRANTS fills its row in SHOW USERS.
+            users = await self.inventory.objects(kind_of("USER"))
+            values = [each.row.get("default_warehouse") for each in users if each.parts == (self.user,)]
+        return next((unquote(str(each)) for each in values if each not in (None, "", "null")), None)
 
     @property
     def excluded_principals(self) -> dict[Principal, str]:

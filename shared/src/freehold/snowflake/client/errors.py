@@ -71,6 +71,9 @@ def suggest_remedy(number: int | None, message: str = "") -> str:
         if (hint.privilege, hint.securable) == ("USAGE", "ACCOUNT"):
             # Snowflake names this for a missing user, but the account has no such privilege.
             return ""
+        if hint.privilege == "OWNERSHIP" and hint.securable.startswith("USER "):
+            # An identity provider or an administrator would lose control of a user that is transferred.
+            return "Use a role that owns the user, or that inherits its owner."
         prefix = "If it exists, run" if classify(number) is ErrorClass.MISSING else "Run"
         # Snowflake refuses to transfer an object that has grants unless they are copied or revoked.
         suffix = " COPY CURRENT GRANTS" if hint.privilege == "OWNERSHIP" else ""

@@ -328,15 +328,15 @@ async def future_owner(observer: Observer) -> Name | None:
         grants = await _query_if_visible(observer, query)
         if rows := [row for row in grants if matches_future_type(observer.kind.object_type, row)]:
             owners = (row for row in rows if row["privilege"] == "OWNERSHIP")
-            return next((_role_name(observer, row["grant_to"], row["grantee_name"]) for row in owners), None)
+            return next((parse_owner(observer.target, row["grant_to"], row["grantee_name"]) for row in owners), None)
     return None
 
 
-def _role_name(observer: Observer, role_type: object, shown: object) -> Name:
+def parse_owner(target: Target, role_type: object, shown: object) -> Name:
     """Parse the owner of the target. A database role is in the target's database, which only some accounts print."""
     if normalize_type(role_type) != "DATABASE ROLE":
         return Name((unquote(str(shown)),))
-    return _database_role(observer.target.parts[0], str(shown))
+    return _database_role(target.parts[0], str(shown))
 
 
 def _database_role(database: str, name: str) -> Name:
@@ -393,7 +393,7 @@ async def with_inherited_owner(observer: Observer, observed: Observation, *, cre
     owner = await future_owner(observer)
     explained = owner is not None and observed.owner in (*printed_forms(*owner.parts), *printed_forms(owner.parts[-1]))
     if not explained:
-        owner = _role_name(observer, observed.row.get("owner_role_type"), observed.owner) if created else None
+        owner = parse_owner(observer.target, observed.row.get("owner_role_type"), observed.owner) if created else None
     return replace(observed, owner_inherited=owner is not None and await inherits_role(observer, owner))
 
 
@@ -402,7 +402,9 @@ async def is_owner(observer: Observer, observed: Observation) -> bool:
     observed = await with_owner(observer, observed)
     if observed.owner in (None, observer.role):
         return observed.owner is not None
-    return await inherits_role(observer, _role_name(observer, observed.row.get("owner_role_type"), observed.owner))
+    return await inherits_role(
+        observer, parse_owner(observer.target, observed.row.get("owner_role_type"), observed.owner)
+    )
 
 
 async def _query_if_visible(observer: Observer, query: Sql) -> Sequence[Row]:

@@ -568,7 +568,9 @@ def _format_replaced(observed: Observation) -> str:
 def _block_unreadable(subject: ReconcileInput, observed: Observation) -> Blocked:
     owner = f", owned by role {observed.owner}" if observed.owner else ""
     remedy = "Grant the role ownership or a privilege on it."
-    if subject.target.binding is None:
+    if subject.target.binding is None and subject.ownership is None:
+        remedy = "Set spec.useRole to a role that can read it, such as its owner."
+    elif subject.target.binding is None:
         remedy = (
             f"To let the role manage it, run GRANT OWNERSHIP ON {subject.kind.securable} {subject.target.name} TO ROLE "
             f"{quote(subject.role)} COPY CURRENT GRANTS."

@@ -64,6 +64,9 @@ class ScriptGrant:
     statement: Sql
     purpose: str = ""
 
+    def __str__(self) -> str:
+        return f"{self.statement};" + (f" -- {self.purpose}" if self.purpose else "")
+
 
 def required_grants(
     kinds: Iterable[Kind],
@@ -144,8 +147,7 @@ def render_script(
     yield "-- and session policies and materialized views need Enterprise, and failover groups Business Critical."
     yield from (f"-- {line}" for line in _TRADE_OFFS[absence])
     yield f"CREATE ROLE IF NOT EXISTS {role_name};"
-    for grant in statements:
-        yield f"{grant.statement};" + (f" -- {grant.purpose}" if grant.purpose else "")
+    yield from map(str, statements)
     yield "-- Lets ACCOUNTADMIN manage Freehold's objects. Below SYSADMIN, the role could not inherit SYSADMIN."
     yield f"GRANT ROLE {role_name} TO ROLE ACCOUNTADMIN;"
     if user is not None:

@@ -153,7 +153,7 @@ class AccessRequest:
         if self.spec and kind.holds_data and names_recreation(kind, self.spec, self.annotations):
             description = f"dropping the data of {self._target}"
             yield RequiredOperation(Operation.FORCE_DESTROY, CONFIRM, description, "Remove the annotation")
-        if self.spec and self.role in (None, provider_role) and (cause := _code_field(kind, self.spec)):
+        if self.spec and self.role in (None, provider_role) and (cause := code_field(kind, self.spec)):
             description = f"running the code of {self._target} as the ProviderConfig's own role"
             yield RequiredOperation(Operation.RUN_SQL, cause, description, "Set spec.useRole to a role of your team")
         yield from self._privileged_operations(kind)
@@ -250,11 +250,15 @@ def _followed_objects(kind: Kind | CustomKind, binding: Binding) -> Iterable[Tou
             yield TouchedObject(_object_class(namespace_class_of(keywords)), name.parts, verb, "", None, name.arguments)
 
 
-def _code_field(kind: Kind, spec: SnowflakeSpec) -> str:
+def runs_code(kind: Kind) -> bool:
+    """Return True if every object of a kind has code that can run with the rights of its owner."""
+    return not kind.only_expressions and (kind.operation is Operation.RUN_SQL or accepts_sql(kind.spec))
+
+
+def code_field(kind: Kind, spec: SnowflakeSpec) -> str:
     """Return the field with code that would run with the rights of the object's owner, or an empty string."""
     if not kind.only_expressions:
-        runs_code = kind.operation is Operation.RUN_SQL or accepts_sql(kind.spec)
-        return next((f"spec.{path}" for path, _ in sql_texts(spec)), "spec") if runs_code else ""
+        return next((f"spec.{path}" for path, _ in sql_texts(spec)), "spec") if runs_code(kind) else ""
     characters = 0
     for path, text in sql_texts(spec):
         characters += len(text)

@@ -90,6 +90,7 @@ async def test_parameter_is_written_only_where_it_is_set() -> None:
 async def test_owner_becomes_use_role_and_can_be_selected() -> None:
     rig = account(
         "CREATE NETWORK POLICY P ALLOWED_IP_LIST = ('192.0.2.1')",
+        "GRANT USAGE ON DATABASE D TO ROLE R",
         *(f"GRANT OWNERSHIP ON {each} TO ROLE R" for each in ("SCHEMA D.S", "NETWORK POLICY P")),
     )
     found = specs(await read(rig, owners=["r"]))

@@ -10,11 +10,12 @@ from tests.harness.tenants.role_sessions import RoleSessions
 pytestmark = pytest.mark.slow
 
 TABLE = {"objectType": "TABLE", "objectName": "D.PUBLIC.T"}
+WAREHOUSE = {"objectType": "WAREHOUSE", "objectName": "W"}
 SPECS: dict[str, dict[str, object]] = {
     "Warehouse": {"name": "X"},
     "Database": {"name": "X"},
     "FileFormat": {"databaseName": "D", "schemaName": "PUBLIC", "name": "X", "type": "CSV"},
-    "GrantPrivilegesToAccountRole": {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": TABLE},
+    "GrantPrivilegesToAccountRole": {"accountRole": "READER", "privileges": ["USAGE"], "onAccountObject": WAREHOUSE},
     "TagAssociation": {"tagName": "D.PUBLIC.G", "tagValue": "v", **TABLE},
 }
 
@@ -42,7 +43,7 @@ async def create(kind: str) -> tuple[RoleSessions, Key]:
     [
         ("Warehouse", "WAREHOUSE X"),
         ("FileFormat", "FILE FORMAT D.PUBLIC.X"),
-        ("GrantPrivilegesToAccountRole", "ROLE READER, TABLE D.PUBLIC.T"),
+        ("GrantPrivilegesToAccountRole", "ROLE READER, WAREHOUSE W"),
         ("TagAssociation", "TABLE D.PUBLIC.T"),
     ],
 )
@@ -59,8 +60,7 @@ async def test_resource_of_a_dropped_object_is_deleted(kind: str, dropped: str) 
     [
         ("Warehouse", "WAREHOUSE X"),
         ("FileFormat", "DATABASE D"),
-        ("GrantPrivilegesToAccountRole", "TABLE D.PUBLIC.T"),
-        ("GrantPrivilegesToAccountRole", "DATABASE D"),
+        ("GrantPrivilegesToAccountRole", "WAREHOUSE W"),
         ("TagAssociation", "DATABASE D"),
     ],
 )

@@ -97,7 +97,7 @@ REQUIRED_FIELDS: Mapping[str, dict[str, Any]] = {
     "credentials.azureSasToken": {**_STAGE, "url": "azure://a.blob.core.windows.net/c"},
     "encryption.masterKey": {**_STAGE, "encryption": {"type": "AWS_CSE"}},
     "oauthClientSecretRef": {"oauthClientId": "c"},
-    "oauthRefreshToken": {**_IN_SCHEMA, "apiAuthentication": "CALENDAR", "oauthRefreshTokenExpiryTime": "2030-01-31"},
+    "oauthRefreshToken": {**_IN_SCHEMA, "apiAuthentication": "CALENDAR", "oauthRefreshTokenExpiryTime": "2099-01-31"},
     "restAuthentication.bearerToken": {**_CATALOG, "restAuthentication": {"type": "BEARER"}},
     "restAuthentication.oauthClientSecret": {
         **_CATALOG,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -10,6 +11,8 @@ from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import RunState
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.claim_records import new_token, offered_token
@@ -296,3 +299,13 @@ async def test_confirmation_does_not_cover_a_reference_that_resolves_to_another_
         assert accounts.error.startswith("ConfirmationRequired")
         accounts.confirm(accounts.resource)
         assert f'ALTER FAILOVER GROUP "X" ADD "{database}" TO ALLOWED_DATABASES' in await accounts.settle()
+
+
+@pytest.mark.parametrize(
+    "other", [{"is_primary": "true"}, {"secondary_state": "STARTED"}, {"replication_schedule": None}]
+)
+def test_only_a_suspended_schedule_of_a_secondary_group_has_stopped(other: dict[str, object]) -> None:
+    health, now = KINDS["FailoverGroup"].health, datetime(2026, 1, 1, tzinfo=UTC)
+    suspended = {"is_primary": "false", "secondary_state": "SUSPENDED", "replication_schedule": "10 MINUTE"}
+    assert "is not refreshed" in health.stop_cause(RunState(Observation(suspended), {}, now))
+    assert not health.stop_cause(RunState(Observation({**suspended, **other}), {}, now))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.kinds.tables.dynamic_table import DYNAMIC_TABLE
 from freehold.snowflake.model.observation import Observation
 
@@ -25,3 +26,10 @@ def test_columns_are_kept_unless_the_query_shows_the_same_names(query: str, is_k
     values = {"name": "X", "query": query, "columns": [{"name": "A"}, {"name": "b"}]}
     imported = {**values, **DYNAMIC_TABLE.imports.adjust(observation, values)}
     assert imported["columns"] == (values["columns"] if is_kept else None)
+
+
+@pytest.mark.parametrize(("code", "written"), [("USER_SUSPENDED", True), ("UPSTREAM_SUSPENDED_DUE_TO_ERRORS", None)])
+def test_suspension_after_failures_is_not_declared(code: str, written: bool | None) -> None:
+    observed = Observation({}, details={"state": ({"scheduling_state": f'{{"reason_code": "{code}"}}'},)})
+    values = {"query": "SELECT A FROM T", "suspended": True}
+    assert {**values, **KINDS["DynamicTable"].imports.adjust(observed, values)}["suspended"] is written

@@ -54,7 +54,8 @@ def run_take_over(tenant: Tenant, folder: Path, wrapper: str, blocks: Sequence[t
         else:
             printed.append(" ".join(shell(tenant, folder, wrapper + text).split()))
     _returned, plan, _applied, missed, complete = printed
-    assert re.fullmatch(r"Plan: no changes; deletionPolicy Orphan is removed from \d+ resources\.", plan), plan
+    assert re.search(r"Plan: no changes; deletionPolicy Orphan is removed from \d+ resources;", plan), plan
+    assert "spec.deletionPolicy changes the effect of a later deletion" in plan
     assert f"JANE is still named by RoleAccess {tenant.namespace}/analyst; remove the user at manifests/roles" in missed
     assert "is still named" not in complete
 

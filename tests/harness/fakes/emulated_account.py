@@ -150,14 +150,16 @@ class InterceptedClient(SnowflakeClient):
         execute: ExecuteHook,
         clock: Callable[[], float],
         rate_limiter: StatementLimiter | None = None,
+        session: SessionInfo = ACCOUNT_FACTS,
+        seed: SeedAccount = SEED,
     ) -> None:
         super().__init__("model", clock=clock, rate_limiter=rate_limiter)
-        self._account, self._execute = account, execute
+        self._account, self._execute, self._facts, self._seed = account, execute, session, seed
 
     async def account_key(self, settings: ConnectionSettings) -> str:  # noqa: ARG002  # overrides the base class
         """Return the key as SHOW prints it. Identities use the shorter one of `ACCOUNT_FACTS`."""
-        return f"{SEED.region}.{SEED.locator}"
+        return f"{self._seed.region}.{self._seed.locator}"
 
     async def _open_session(self, settings: ConnectionSettings) -> Session:  # noqa: ARG002  # overrides the base class
         connection = await self._account.connect()
-        return Session(InterceptedConnection(connection, self._execute), ACCOUNT_FACTS)  # type: ignore[arg-type]  # duck-typed
+        return Session(InterceptedConnection(connection, self._execute), self._facts)  # type: ignore[arg-type]  # duck-typed

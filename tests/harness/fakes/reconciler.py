@@ -7,7 +7,7 @@ import itertools
 import re
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -298,10 +298,10 @@ class FrozenReflector(Reflector):
 
 
 class FakeConnector(FixedConnector):
-    """A connector with the settings `SETTINGS` and the role R."""
+    """A connector with the settings `SETTINGS`."""
 
-    def __init__(self, account: Account) -> None:
-        super().__init__(VerifiedLogin(SETTINGS, "R", account))
+    def __init__(self, account: Account, role: str = "R") -> None:
+        super().__init__(VerifiedLogin(replace(SETTINGS, role=role), role, account))
 
 
 def build_dependencies(
@@ -312,6 +312,7 @@ def build_dependencies(
     *,
     read_only: bool = False,
     account: Account = ACCOUNT,
+    role: str = "R",
     secrets: Mapping[str, tuple[str, Mapping[str, str]]] | None = None,
 ) -> Dependencies:
     """Return the dependencies of a newly started controller process."""
@@ -324,7 +325,7 @@ def build_dependencies(
         kube,
         snowflake,
         reflectors,
-        FakeConnector(account),
+        FakeConnector(account, role),
         StaticSecrets(secrets or {}),
         ListRecorder(events),
         registry=RegistryOptions("freehold/freehold", "test", frozenset({"n"})),

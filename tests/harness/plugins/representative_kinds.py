@@ -29,6 +29,7 @@ REPRESENTATIVE_KINDS = frozenset(
         "Notebook",
         "OAuthIntegrationForPartnerApplications",
         "Pipe",
+        "ProcedurePython",
         "ProcedureSQL",
         "ResourceMonitor",
         "RoleAccess",

@@ -22,7 +22,7 @@ from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.inventory import Inventory
 from freehold_cli.importers.manifests import RenderOptions, render_folder
 from freehold_cli.importers.reader import Progress
-from freehold_cli.importers.result import ImportedResource, ImportResult
+from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
 from freehold_cli.importers.selection import Selection
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.imported import build_files
@@ -64,14 +64,14 @@ async def assert_adopted_unchanged(env: PropertyEnvironment, resources: Sequence
     assert not changes, changes
     before, problems = len(env.written), dict[Key, str]()
     for marks in ({}, {RECONCILE_NOW: "1"}):
-        for each in _in_order(manifests):
+        for each in in_reference_order(manifests):
             key = Key(each["kind"], NAMESPACE, each["metadata"]["name"])
             problems[key] = await env.apply(key, each["spec"], annotations=marks)
     assert env.written[before:] == [], f"the adoption has written {env.written[before:]}"
     assert not any(problems.values()), {key: each for key, each in problems.items() if each}
 
 
-def _in_order(manifests: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+def in_reference_order(manifests: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
     """Return the manifests with each after those that it refers to."""
     pending = {(each["kind"], each["metadata"]["name"]): each for each in manifests}
     ordered: list[Mapping[str, Any]] = []
@@ -85,6 +85,11 @@ def _in_order(manifests: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]
     while pending:
         add(next(iter(pending)))
     return ordered
+
+
+def is_about_hidden_value(failure: Skipped) -> bool:
+    """Return True if the object has a manifest, which may lack a value that an import cannot or must not write."""
+    return failure.reason.startswith("the import cannot write") or "it can contain a secret" in failure.reason
 
 
 @dataclass
@@ -135,7 +140,8 @@ class RoundTripRunner:
         for each in skipped:
             if reason := prerequisites.expected_omission(f"{kind.name}: {each.reason} in {tree}"):
                 raise ExpectedRejection(reason)
-        assert not any(each.is_failure for each in skipped), skipped
+        # The round trips from SQL check the reports about values that Snowflake hides or that can be secret.
+        assert all(is_about_hidden_value(each) for each in skipped if each.is_failure), skipped
         assert resources or kind.name in GRANT_KINDS, f"not imported: {skipped} {result.not_visible}"
         await assert_adopted_unchanged(env, resources)
         if len(resources) == 1 and kind.name not in GRANT_KINDS:
@@ -144,9 +150,10 @@ class RoundTripRunner:
 
 
 def _assert_no_defaults(kind: Kind, tree: SpecTree, imported: ImportedResource) -> None:
-    """Assert that the import has only fields that the original spec has set, by value or by reference."""
+    """Assert that the import has only fields that the original spec has set, or that decide cost or login."""
     spec = prerequisites.resolve_references(kind, kind.spec.model_validate(tree))
-    extra = (each.name for each in kind.fields if each.name in imported.spec and each.value(spec) is None)
+    fields = (each for each in kind.fields if not each.property.decides)
+    extra = (each.name for each in fields if each.name in imported.spec and each.value(spec) is None)
     unexpected = [
         name for name in extra if not prerequisites.expected_omission(f"{kind.name}.{name} is added in {tree}")
     ]

@@ -15,6 +15,7 @@ from tests.reliability.properties.round_trips import (
     RoundTripRunner,
     assert_adopted_unchanged,
     import_account,
+    is_about_hidden_value,
 )
 
 
@@ -50,6 +51,9 @@ async def test_whole_account_is_adopted_unchanged_by_a_new_cluster(env: Property
     cluster = PropertyEnvironment()
     cluster.accounts.restore(env.accounts.snapshot())
     result = await import_account(cluster, Selection(kinds=frozenset(KINDS)))
-    # It allows the prefix `https://`, which a spec cannot.
-    assert [each.source for each in result.failures] == ["api integration SCORING_API"]
+    # A spec can neither allow the prefix `https://` nor set this parameter.
+    assert [each.source for each in result.failures if not is_about_hidden_value(each)] == [
+        "api integration SCORING_API",
+        "AccountParameter FEATURE_RBAC_INHERITED_GRANTS",
+    ]
     await assert_adopted_unchanged(cluster, result.resources)

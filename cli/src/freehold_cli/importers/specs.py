@@ -102,6 +102,8 @@ def _written(model: Model, is_default: Callable[[Property, Any], bool]) -> Itera
 
 
 def _is_server_default(prop: Property, value: Any) -> bool:
+    if prop.decides:
+        return False
     # A parameter that is set on the object overrides the inherited value, even if it equals the default.
     default = None if prop.source.startswith("parameters") else prop.effective_value(None)
     return default is not None and default == (tuple(value) if isinstance(value, list) else value)

@@ -7,8 +7,8 @@ object store and Glue:
   - sql: DESCRIBE CATALOG INTEGRATION o
     rows: [{property_value: 'false'}, {property_value: OBJECT_STORE}, {property_value: DELTA}, {property_value: '120'}, {property_value: c}]
   - {sql: ALTER CATALOG INTEGRATION o SET COMMENT = '', status: Statement executed successfully.}
-  - {sql: CREATE CATALOG INTEGRATION g CATALOG_SOURCE = GLUE TABLE_FORMAT = ICEBERG GLUE_AWS_ROLE_ARN = 'arn:r' GLUE_CATALOG_ID = '1' ENABLED = TRUE, status: Integration G successfully created.}
-  - {sql: CREATE OR REPLACE CATALOG INTEGRATION g CATALOG_SOURCE = GLUE TABLE_FORMAT = ICEBERG GLUE_AWS_ROLE_ARN = 'arn:r' GLUE_CATALOG_ID = '1' GLUE_REGION = 'us-east-2' CATALOG_NAMESPACE = 'n' ENABLED = TRUE, status: Integration G successfully created.}
+  - {sql: CREATE CATALOG INTEGRATION g CATALOG_SOURCE = GLUE TABLE_FORMAT = ICEBERG GLUE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r' GLUE_CATALOG_ID = '1' ENABLED = TRUE, status: Integration G successfully created.}
+  - {sql: CREATE OR REPLACE CATALOG INTEGRATION g CATALOG_SOURCE = GLUE TABLE_FORMAT = ICEBERG GLUE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r' GLUE_CATALOG_ID = '1' GLUE_REGION = 'us-east-2' CATALOG_NAMESPACE = 'n' ENABLED = TRUE, status: Integration G successfully created.}
   - sql: DESCRIBE CATALOG INTEGRATION g
     rows: [{}, {}, {}, {property_value: '30'}, {property_value: n}, {}, {}, {property_value: us-east-2},
            {property: GLUE_AWS_IAM_USER_ARN}, {property: GLUE_AWS_EXTERNAL_ID}, {}]
@@ -39,7 +39,7 @@ REST catalogs:
   - {sql: CREATE CATALOG INTEGRATION b CATALOG_SOURCE = ICEBERG_REST TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c' PREFIX = 'p' ACCESS_DELEGATION_MODE = VENDED_CREDENTIALS) REST_AUTHENTICATION = (TYPE = BEARER BEARER_TOKEN = 's') ENABLED = TRUE, status: Integration B successfully created.}
   - {sql: ALTER CATALOG INTEGRATION b SET REST_AUTHENTICATION = (BEARER_TOKEN = 't'), status: Statement executed successfully.}
   - {sql: DESCRIBE CATALOG INTEGRATION b, rows: [{}, {}, {}, {}, {}, {}, {property_value: '{TYPE=BEARER}'}, {}]}
-  - {sql: CREATE CATALOG INTEGRATION s CATALOG_SOURCE = ICEBERG_REST TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c' CATALOG_API_TYPE = AWS_GLUE) REST_AUTHENTICATION = (TYPE = SIGV4 SIGV4_IAM_ROLE = 'arn:r' SIGV4_EXTERNAL_ID = 'e') ENABLED = TRUE, status: Integration S successfully created.}
+  - {sql: CREATE CATALOG INTEGRATION s CATALOG_SOURCE = ICEBERG_REST TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c' CATALOG_API_TYPE = AWS_GLUE) REST_AUTHENTICATION = (TYPE = SIGV4 SIGV4_IAM_ROLE = 'arn:aws:iam::001234567890:role/r' SIGV4_EXTERNAL_ID = 'e') ENABLED = TRUE, status: Integration S successfully created.}
   - {sql: DESCRIBE CATALOG INTEGRATION s, rows: [{}, {}, {}, {}, {}, {}, {}, {property: API_AWS_IAM_USER_ARN}, {property_value: e}, {}]}
   - CREATE DATABASE d
   - {sql: CREATE ICEBERG TABLE t CATALOG = 'b' CATALOG_TABLE_NAME = 't', status: Table T successfully created.}
@@ -57,7 +57,7 @@ invalid statements:
   - {sql: CREATE CATALOG INTEGRATION x CATALOG_SOURCE = HIVE TABLE_FORMAT = DELTA ENABLED = TRUE, error: '001422', text: invalid value}
   - {sql: CREATE CATALOG INTEGRATION x CATALOG_SOURCE = OBJECT_STORE TABLE_FORMAT = DELTA ENABLED = TRUE CATALOG_NAMESPACE = 'n', error: '001420', text: invalid property}
   - {sql: CREATE CATALOG INTEGRATION x CATALOG_SOURCE = GLUE TABLE_FORMAT = ICEBERG ENABLED = TRUE, error: '002029', text: Missing option}
-  - {sql: "CREATE CATALOG INTEGRATION x CATALOG_SOURCE = GLUE TABLE_FORMAT = DELTA GLUE_AWS_ROLE_ARN = 'arn:r' GLUE_CATALOG_ID = '1' ENABLED = TRUE", error: '001422', text: invalid value}
+  - {sql: "CREATE CATALOG INTEGRATION x CATALOG_SOURCE = GLUE TABLE_FORMAT = DELTA GLUE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r' GLUE_CATALOG_ID = '1' ENABLED = TRUE", error: '001422', text: invalid value}
   - {sql: "CREATE CATALOG INTEGRATION x CATALOG_SOURCE = POLARIS TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c') ENABLED = TRUE", error: '002029', text: Missing option}
   - {sql: "CREATE CATALOG INTEGRATION x CATALOG_SOURCE = POLARIS TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c' CATALOG_NAME = 'n') REST_AUTHENTICATION = (TYPE = BEARER BEARER_TOKEN = 's') ENABLED = TRUE", error: '001422', text: invalid value}
   - {sql: "CREATE CATALOG INTEGRATION x CATALOG_SOURCE = ICEBERG_REST TABLE_FORMAT = ICEBERG REST_CONFIG = (CATALOG_URI = 'https://c') REST_AUTHENTICATION = (TYPE = OAUTH) ENABLED = TRUE", error: '002029', text: Missing option}

@@ -16,8 +16,8 @@ create, show and describe:
 locations of all providers:
   - *admin
   - *gcs
-  - {sql: ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 's' STORAGE_PROVIDER = 'S3' STORAGE_BASE_URL = 's3://b/' STORAGE_AWS_ROLE_ARN = 'arn:r' STORAGE_AWS_EXTERNAL_ID = 'e' USE_PRIVATELINK_ENDPOINT = TRUE ENCRYPTION = (TYPE = 'AWS_SSE_KMS' KMS_KEY_ID = 'k')), status: Statement executed successfully.}
-  - {sql: ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 'gov' STORAGE_PROVIDER = 'S3GOV' STORAGE_BASE_URL = 's3gov://b/' STORAGE_AWS_ROLE_ARN = 'arn:r' ENCRYPTION = (TYPE = 'NONE')), status: Statement executed successfully.}
+  - {sql: ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 's' STORAGE_PROVIDER = 'S3' STORAGE_BASE_URL = 's3://b/' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r' STORAGE_AWS_EXTERNAL_ID = 'e' USE_PRIVATELINK_ENDPOINT = TRUE ENCRYPTION = (TYPE = 'AWS_SSE_KMS' KMS_KEY_ID = 'k')), status: Statement executed successfully.}
+  - {sql: ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 'gov' STORAGE_PROVIDER = 'S3GOV' STORAGE_BASE_URL = 's3gov://b/' STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r' ENCRYPTION = (TYPE = 'NONE')), status: Statement executed successfully.}
   - {sql: ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 'a' STORAGE_PROVIDER = 'AZURE' STORAGE_BASE_URL = 'azure://a/c/' AZURE_TENANT_ID = 't'), status: Statement executed successfully.}
   - {sql: "ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 'b' STORAGE_PROVIDER = 'AZURE' STORAGE_BASE_URL = 'azure://a/c/' AZURE_TENANT_ID = 'u')", error: '999999', text: same tenant}
   - {sql: ALTER EXTERNAL VOLUME v ADD STORAGE_LOCATION = (NAME = 'c' STORAGE_PROVIDER = 'S3COMPAT' STORAGE_BASE_URL = 's3compat://b/' STORAGE_ENDPOINT = 'h' CREDENTIALS = (AWS_KEY_ID = 'k' AWS_SECRET_KEY = 's')), status: Statement executed successfully.}
@@ -78,7 +78,7 @@ use by tables:
 variants of CREATE and SET:
   - *admin
   - *gcs
-  - {sql: "CREATE OR REPLACE EXTERNAL VOLUME v STORAGE_LOCATIONS = ((NAME = 's', STORAGE_PROVIDER = 's3', STORAGE_BASE_URL = 's3://b/', STORAGE_AWS_ROLE_ARN = 'arn:r'))", status: External volume V successfully created.}
+  - {sql: "CREATE OR REPLACE EXTERNAL VOLUME v STORAGE_LOCATIONS = ((NAME = 's', STORAGE_PROVIDER = 's3', STORAGE_BASE_URL = 's3://b/', STORAGE_AWS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r'))", status: External volume V successfully created.}
   - {sql: SHOW GRANTS ON EXTERNAL VOLUME v, rows: [{created_on: 1800000003000}]}
   - {sql: "CREATE EXTERNAL VOLUME IF NOT EXISTS v STORAGE_LOCATIONS = ((NAME = 'g' STORAGE_PROVIDER = 'GCS' STORAGE_BASE_URL = 'gcs://b'))", effect: []}
   - {sql: "CREATE EXTERNAL VOLUME w STORAGE_LOCATIONS = ((NAME = 'g' STORAGE_PROVIDER = 'GCS' STORAGE_BASE_URL = 'gcs://b' ENCRYPTION = (TYPE = 'GCS_SSE_KMS' KMS_KEY_ID = 'k')), (NAME = 'h' STORAGE_PROVIDER = 'GCS' STORAGE_BASE_URL = 'gcs://c')) ALLOW_WRITES = FALSE COMMENT = 'c'", status: External volume W successfully created.}

@@ -101,7 +101,7 @@ packages:
   - {sql: CREATE FUNCTION g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' PACKAGES = ('numpy==99.0') AS 'h = 1', error: '391525', sqlstate: '42601', text: "'Packages not found: numpy==99.0'"}
   - {sql: CREATE FUNCTION g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' PACKAGES = ('numpy~=1') AS 'h = 1', error: '391525', sqlstate: '42601', text: numpy~=1}
   - {sql: CREATE FUNCTION g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' PACKAGES = (numpy) AS 'h = 1', error: '001008', sqlstate: '22023', text: 'invalid value [numpy] for parameter ''PACKAGES'''}
-  - {sql: CREATE FUNCTION g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' ARTIFACT_REPOSITORY = snowflake.snowpark.pypi_shared_repository AS 'h = 1', error: '002003', sqlstate: '02000', text: Artifact repository 'SNOWFLAKE.SNOWPARK.PYPI_SHARED_REPOSITORY' does not exist}
+  - {sql: CREATE FUNCTION g() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.11' HANDLER = 'h' ARTIFACT_REPOSITORY = snowflake.snowpark.other AS 'h = 1', error: '002003', sqlstate: '02000', text: Artifact repository 'SNOWFLAKE.SNOWPARK.OTHER' does not exist}
 
 # seen: mlorek/frostlake PythonHandlerArityTest.java
 the handler must accept the arguments:

@@ -1,23 +1,23 @@
 # seen: snowflakedb/terraform-provider-snowflake pkg/sdk/testint/notification_integrations_gen_integration_test.go
 an outbound queue on Amazon SNS:
   - as: ACCOUNTADMIN
-    sql: &sns CREATE NOTIFICATION INTEGRATION i ENABLED = TRUE DIRECTION = OUTBOUND TYPE = QUEUE NOTIFICATION_PROVIDER = AWS_SNS AWS_SNS_TOPIC_ARN = 'arn:t' AWS_SNS_ROLE_ARN = 'arn:r'
+    sql: &sns CREATE NOTIFICATION INTEGRATION i ENABLED = TRUE DIRECTION = OUTBOUND TYPE = QUEUE NOTIFICATION_PROVIDER = AWS_SNS AWS_SNS_TOPIC_ARN = 'arn:aws:sns:us-west-2:001234567890:t' AWS_SNS_ROLE_ARN = 'arn:aws:iam::001234567890:role/r'
     status: &created Integration I successfully created.
   - {sql: SHOW NOTIFICATION INTEGRATIONS, rows: [{name: I, type: QUEUE - AWS_SNS, category: NOTIFICATION, enabled: 'true'}]}
-  - {sql: ALTER NOTIFICATION INTEGRATION i SET ENABLED = FALSE AWS_SNS_TOPIC_ARN = 'arn:u' AWS_SNS_ROLE_ARN = 'arn:s' COMMENT = 'c', status: &done Statement executed successfully.}
+  - {sql: ALTER NOTIFICATION INTEGRATION i SET ENABLED = FALSE AWS_SNS_TOPIC_ARN = 'arn:aws:sns:us-west-2:001234567890:u' AWS_SNS_ROLE_ARN = 'arn:aws:iam::001234567890:role/s' COMMENT = 'c', status: &done Statement executed successfully.}
   - sql: DESCRIBE NOTIFICATION INTEGRATION i
     rows:
       - {property: ENABLED, property_type: Boolean, property_value: 'false', property_default: 'true'}
       - {property: NOTIFICATION_PROVIDER, property_value: AWS_SNS}
       - {property: DIRECTION, property_value: OUTBOUND, property_default: ''}
-      - {property: AWS_SNS_TOPIC_ARN, property_value: 'arn:u'}
-      - {property: AWS_SNS_ROLE_ARN, property_value: 'arn:s'}
+      - {property: AWS_SNS_TOPIC_ARN, property_value: 'arn:aws:sns:us-west-2:001234567890:u'}
+      - {property: AWS_SNS_ROLE_ARN, property_value: 'arn:aws:iam::001234567890:role/s'}
       - {property: SF_AWS_IAM_USER_ARN}
       - {property: SF_AWS_EXTERNAL_ID}
       - {property: COMMENT, property_value: c}
   - {sql: ALTER NOTIFICATION INTEGRATION i UNSET COMMENT, error: '000002', text: Unsupported feature 'UNSET'}
   - {sql: ALTER NOTIFICATION INTEGRATION i SET COMMENT = '', status: *done}
-  - {sql: ALTER NOTIFICATION INTEGRATION i SET AWS_SNS_TOPIC_ARN = 'arn:v', error: '002029', text: AWS_SNS_ROLE_ARN}
+  - {sql: ALTER NOTIFICATION INTEGRATION i SET AWS_SNS_TOPIC_ARN = 'arn:aws:sns:us-west-2:001234567890:v', error: '002029', text: AWS_SNS_ROLE_ARN}
   - {sql: ALTER NOTIFICATION INTEGRATION i SET DIRECTION = INBOUND, error: '001420', text: DIRECTION}
   - {sql: ALTER NOTIFICATION INTEGRATION i SET DEFAULT_SUBJECT = 's', error: '001420', text: DEFAULT_SUBJECT}
   - {sql: DROP NOTIFICATION INTEGRATION i, status: I successfully dropped.}

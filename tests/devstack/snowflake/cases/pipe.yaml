@@ -101,3 +101,11 @@ a pipe is transferred while paused and then resumed by force:
   - {sql: ALTER PIPE p SET PIPE_EXECUTION_PAUSED = FALSE, error: '999999', text: ownership had changed}
   - SELECT SYSTEM$PIPE_FORCE_RESUME('p')
   - {sql: SELECT SYSTEM$PIPE_STATUS('p') AS s, rows: *running}
+
+# The Terraform provider reads aws_sns_topic_arn from this column.
+the notification channel of a pipe with an SNS topic is the topic:
+  - CREATE DATABASE d
+  - CREATE TABLE t (a INT)
+  - CREATE STAGE s URL = 's3://b/'
+  - CREATE PIPE p AUTO_INGEST = TRUE AWS_SNS_TOPIC = 'arn:aws:sns:us-west-2:123456789012:a' AS COPY INTO t FROM @s
+  - {sql: SHOW PIPES, rows: [{notification_channel: 'arn:aws:sns:us-west-2:123456789012:a'}]}

@@ -64,3 +64,11 @@ a handler on a stage, and create or alter:
   - sql: CREATE OR ALTER PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.12' PACKAGES = ('snowflake-snowpark-python>=1.23.0') IMPORTS = ('@st/a/m.py') HANDLER = 'm.run' COMMENT = 'c'
     effect: ["alter PROCEDURE D.PUBLIC.P() {COMMENT: 'user-defined procedure' -> 'c', RUNTIME_VERSION: '3.11' -> '3.12', IMPORTS: ['@st/m.py'] -> ['@st/a/m.py'], PACKAGES: ['snowflake-snowpark-python'] -> ['snowflake-snowpark-python>=1.23.0']}"]
   - {sql: CREATE OR ALTER PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.12' PACKAGES = ('snowflake-snowpark-python') IMPORTS = ('@st/m.py') HANDLER = 'm.go', error: '000002', sqlstate: 0A000, text: another HANDLER}
+
+# https://docs.snowflake.com/en/developer-guide/udf/python/udf-python-packages
+an older account can use the shared PyPI repository:
+  - {python_packages: ANACONDA}
+  - CREATE DATABASE d
+  - CREATE WAREHOUSE w
+  - sql: "CREATE PROCEDURE p() RETURNS INT LANGUAGE PYTHON RUNTIME_VERSION = '3.12' ARTIFACT_REPOSITORY = snowflake.snowpark.pypi_shared_repository PACKAGES = ('snowflake-snowpark-python') HANDLER = 'f' AS 'def f(session): return 1'"
+  - {sql: SHOW USER PROCEDURES, rows: [{name: P}]}

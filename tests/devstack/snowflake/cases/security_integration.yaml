@@ -223,3 +223,8 @@ API authentication:
   - {sql: CREATE SECURITY INTEGRATION j TYPE = API_AUTHENTICATION AUTH_TYPE = OAUTH2 ENABLED = FALSE OAUTH_CLIENT_ID = 'id' OAUTH_CLIENT_SECRET = 'foo' OAUTH_GRANT = JWT_BEARER OAUTH_ASSERTION_ISSUER = 'a', error: '999999', text: Invalid value specified for property 'OAUTH_CLIENT_SECRET'}
   - {sql: CREATE SECURITY INTEGRATION j TYPE = API_AUTHENTICATION AUTH_TYPE = OAUTH2 ENABLED = FALSE OAUTH_CLIENT_ID = 'id' OAUTH_CLIENT_SECRET = 'MIIEvQ==' OAUTH_GRANT = JWT_BEARER OAUTH_ASSERTION_ISSUER = 'a', status: Integration J successfully created.}
   - {sql: DROP INTEGRATION j, status: J successfully dropped.}
+
+# https://docs.snowflake.com/en/sql-reference/sql/create-security-integration-api-auth
+API authentication with an authorization code:
+  - {as: ACCOUNTADMIN, sql: "CREATE SECURITY INTEGRATION i TYPE = API_AUTHENTICATION AUTH_TYPE = OAUTH2 ENABLED = TRUE OAUTH_CLIENT_ID = 'id' OAUTH_CLIENT_SECRET = 'foo' OAUTH_GRANT = AUTHORIZATION_CODE OAUTH_AUTHORIZATION_ENDPOINT = 'https://example.com/a'"}
+  - {sql: SHOW SECURITY INTEGRATIONS LIKE 'I', rows: [{type: API_AUTHENTICATION}]}

@@ -305,7 +305,7 @@ a stage with a storage integration:
 # https://docs.snowflake.com/en/sql-reference/sql/create-stage#directory-table-parameters-directorytableparams
 directory tables and private connectivity:
   - CREATE DATABASE d
-  - sql: CREATE STAGE s URL = 's3://b/' DIRECTORY = (ENABLE = TRUE REFRESH_ON_CREATE = FALSE AWS_SNS_TOPIC = 'arn:aws:sns:x')
+  - sql: CREATE STAGE s URL = 's3://b/' DIRECTORY = (ENABLE = TRUE REFRESH_ON_CREATE = FALSE AWS_SNS_TOPIC = 'arn:aws:sns:us-west-2:001234567890:x')
     status: Stage area S successfully created.
   - sql: DESCRIBE STAGE s
     rows:
@@ -346,11 +346,11 @@ directory tables and private connectivity:
       - {parent_property: DIRECTORY, property: LAST_REFRESHED_ON, property_value: ''}
       - {parent_property: DIRECTORY, property: ENABLE, property_value: 'true'}
       - {parent_property: DIRECTORY, property: AUTO_REFRESH, property_value: 'false'}
-      - {parent_property: DIRECTORY, property: AWS_SNS_TOPIC, property_value: 'arn:aws:sns:x'}
+      - {parent_property: DIRECTORY, property: AWS_SNS_TOPIC, property_value: 'arn:aws:sns:us-west-2:001234567890:x'}
       - {parent_property: PRIVATELINK, property: USE_PRIVATELINK_ENDPOINT, property_value: 'false'}
   - sql: ALTER STAGE s SET DIRECTORY = (ENABLE = FALSE)
     effect:
-      - 'alter STAGE D.PUBLIC.S {DIRECTORY: {ENABLE: True, AWS_SNS_TOPIC: ''arn:aws:sns:x''} -> {ENABLE: False, AWS_SNS_TOPIC: ''arn:aws:sns:x''}}'
+      - 'alter STAGE D.PUBLIC.S {DIRECTORY: {ENABLE: True, AWS_SNS_TOPIC: ''arn:aws:sns:us-west-2:001234567890:x''} -> {ENABLE: False, AWS_SNS_TOPIC: ''arn:aws:sns:us-west-2:001234567890:x''}}'
   - {sql: ALTER STAGE s REFRESH, error: '999999', sqlstate: '99999', text: Stage 'S' has no directory table}
   - sql: ALTER STAGE s SET DIRECTORY = (AUTO_REFRESH = TRUE)
     error: '001420'
@@ -373,7 +373,7 @@ directory tables and private connectivity:
     error: '999999'
     sqlstate: '99999'
     text: AUTO_REFRESH requires a NOTIFICATION_INTEGRATION
-  - sql: CREATE STAGE g URL = 'gcs://b' DIRECTORY = (ENABLE = TRUE AWS_SNS_TOPIC = 'arn:aws:sns:x')
+  - sql: CREATE STAGE g URL = 'gcs://b' DIRECTORY = (ENABLE = TRUE AWS_SNS_TOPIC = 'arn:aws:sns:us-west-2:001234567890:x')
     error: '999999'
     sqlstate: '99999'
     text: AWS_SNS_TOPIC doesn't fit the directory table of this stage

@@ -633,11 +633,11 @@ rejections:
 # Expected differences between a spec and the import of its object: patterns by reason.
 imports:
   the default depends on the account or on other fields:
-    - AuthenticationPolicy.mfaEnrollment is added
+    - (Function|Procedure)Python.artifactRepository is added
     - CatalogIntegration.glueRegion is added
     - SAML2Integration.snowflake(Issuer|ACS)URL is added
-    - Warehouse.(enableQueryAcceleration|queryAccelerationMaxScaleFactor) is added
-    - Warehouse.(warehouseSize|autoSuspend|autoResume) is added in .*'warehouseType'
+  Snowflake does not show whether the columns were declared:
+    - DynamicTable.columns is added
   another field gave the same value:
     - ExternalTable.fileFormatName is added in .*FORMAT_NAME
     - TagAssociation.objectName is added in .*'objectRef'
@@ -663,4 +663,3 @@ imports:
     - Service.minReadyInstances is omitted
     - MaskingPolicyApplication.usingColumns is omitted in .*'usingColumns'. \['[^']*'\]
     - IcebergTable.catalog is omitted in .*'MANAGED'
-    - Warehouse.warehouseSize is omitted in (?!.*'warehouseType'. '(?!STANDARD')).*'warehouseSize'. 'XSMALL'

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from pathlib import Path
 from typing import Any
 
@@ -61,7 +62,10 @@ def prepare(estate: RoleSessions, *arguments: str) -> list[str]:
 
 def imported(estate: RoleSessions, out: Path, *arguments: str, role: str = "R") -> list[Any]:
     result = run(estate, f"--out={out}", *arguments, role=role)
-    assert result.exit_code == 0, result.output
+    # No privilege lets an import write the values that Snowflake hides, or that can be secret.
+    errors = re.findall("(?m)^error: .*", result.stderr)
+    hidden = [each for each in errors if re.search("the import cannot write|it can contain a secret", each)]
+    assert result.exit_code == 0 or (hidden == errors[:-1] and "could not be converted" in errors[-1]), result.output
     return list(read_documents((), [out])[0])
 
 

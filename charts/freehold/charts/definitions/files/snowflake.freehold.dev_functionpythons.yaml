@@ -567,7 +567,8 @@ spec:
               artifactRepository:
                 maxLength: 1024
                 type: string
-                description: Fully qualified name of the repository that provides the packages. Drift is not detected.
+                description: Fully qualified name of the repository that provides the packages. The default depends on the
+                  account.
               isAggregate:
                 type: boolean
                 description: Creates an aggregate function, which returns one value for many rows. The handler must then be

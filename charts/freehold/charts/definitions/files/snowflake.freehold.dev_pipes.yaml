@@ -365,8 +365,9 @@ spec:
                 description: Comment on the pipe.
               copyStatement:
                 description: A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table,
-                  stage and file format must have fully qualified names. Edits to whitespace and comments do not count as
-                  a change. Changing it requires the freehold.dev/confirm annotation, and drops and recreates the object.
+                  stage and file format must have fully qualified names. In an existing pipe, other names are resolved against
+                  its schema. Edits to whitespace, comments and the case of keywords do not count as a change. Changing it
+                  requires the freehold.dev/confirm annotation, and drops and recreates the object.
                 maxLength: 100000
                 minLength: 1
                 type: string

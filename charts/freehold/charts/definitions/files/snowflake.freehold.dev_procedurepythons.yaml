@@ -574,7 +574,8 @@ spec:
               artifactRepository:
                 maxLength: 1024
                 type: string
-                description: Fully qualified name of the repository that provides the packages. Drift is not detected.
+                description: Fully qualified name of the repository that provides the packages. The default depends on the
+                  account.
             required:
             - name
             - returns

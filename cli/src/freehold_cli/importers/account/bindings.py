@@ -134,7 +134,7 @@ class BindingImporter:
         parts = tuple(str(each) for each in found.values.values())
         source = f"{kind.name} {' '.join(parts)}"
         if (partial := _identifying_spec(kind, found)) is None:
-            return ImportResult(skipped=(Skipped(source, f"not supported by {kind.name}"),))
+            return ImportResult(skipped=(Skipped(source, f"not supported by {kind.name}", is_failure=True),))
         (binding,) = specs.managed_names(kind, partial)
         identity, target = scope.identity(kind.object_class, binding), kind.target_for(binding)
         if identity.hash in self.reserved:
@@ -159,7 +159,8 @@ class BindingImporter:
             return ImportResult(skipped=(Skipped(source, "already claimed"),))
         spec = {**observed.values, **scope.use_role(role.name)}
         return ImportResult(
-            (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),)
+            (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),),
+            tuple(Skipped(source, each, is_failure=True) for each in observed.left_out),
         )
 
     async def _is_selected(self, holder: Target | None) -> bool:

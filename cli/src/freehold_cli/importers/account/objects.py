@@ -14,7 +14,7 @@ from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
 from freehold.snowflake.model.observation import Observation, UnrecognizedRow
 from freehold.snowflake.model.property import Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.unknown_properties import find_unknown
+from freehold.snowflake.model.unknown_properties import find_unknown, find_unobserved
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.owners import NoUsableRole, role_for_object, why_left_to_administrator
 from freehold_cli.importers.account.scope import LOGIN_REASON, ImportScope, describe, is_system_object
@@ -155,7 +155,7 @@ class ObjectImporter:
             observation = await self.details.add(kind, target, observation, kind.adoption.queries, errors)
         denials = {kind: kind.adoption.check(observation) for kind in kinds}
         accepted = [kind for kind, denial in denials.items() if denial is None]
-        accepted = [each for each in accepted if each.imports.is_preferred(listed.row)] or accepted
+        accepted = [each for each in accepted if each.imports.is_preferred(observation)] or accepted
         if len(accepted) > 1 or (errors and not accepted):
             return hidden(errors[0] if errors else "only its owner can read its definition")
         if not accepted:
@@ -215,7 +215,22 @@ class ObjectImporter:
             *["Some fields may be missing, because the role could not read them."] * bool(errors),
         )
         resource = ImportedResource(kind.name, name.parts, spec, notes, source=source)
-        return replace(_with_unknown_properties(resource, unknown), not_visible=not_visible)
+        reasons = (*found.left_out, *self._omission_reasons(kind, found, observation))
+        failures = tuple(Skipped(source, each, is_failure=True) for each in reasons)
+        gaps = ImportResult(skipped=failures, not_visible=not_visible)
+        return ImportResult.merge((_with_unknown_properties(resource, unknown), gaps))
+
+    def _omission_reasons(self, kind: Kind, found: ObservedSpec, observation: Observation) -> Iterator[str]:
+        """Yield the reason if the object has, or may have, known properties that the import cannot write."""
+        harmless = self.scope.harmless
+        names = set(find_unobserved(kind, found.spec, observation, harmless, tracked=()))
+        names.difference_update(kind.imports.not_needed(found.values))
+        names.update(each for each in kind.imports.omitted(observation) if not harmless.ignores(kind, each))
+        if names:
+            yield (
+                f"the import cannot write {', '.join(sorted(names))}. Declare the values that the object has, or list "
+                "these names in the ProviderConfig's ignoredProperties"
+            )
 
     def _without_claimed_bindings(
         self, kind: Kind, target: Target, found: ObservedSpec, observation: Observation
@@ -234,7 +249,7 @@ class ObjectImporter:
                 values[each.name] = [{key: item[key] for key in item if key not in shared} for item in items]
             note = f"{each.name} is incomplete or left out, because another resource manages a policy or key in it."
             if each.name in values or not kind.spec.model_fields[each.attribute].is_required():
-                reduced = matching_spec(kind, values, observation, [*found.notes, note])
+                reduced = matching_spec(kind, values, observation, [*found.remarks, note], found.left_out)
                 found = reduced if count_claimed(reduced.spec) < count_claimed(found.spec) else found
         return found
 

@@ -13,6 +13,7 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.snowflake.access.held import Principal
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
+from freehold.snowflake.kinds.replication.names import is_local_replica
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.unknown_properties import HarmlessValues
@@ -132,9 +133,16 @@ class ImportScope:
     async def _in_databases(self, listed: ListedType) -> Sequence[ListedObject]:
         databases = await self.inventory.databases()
         names = {each.parts for each in databases if self.selection.reaches_database(each.parts[0]) and _is_local(each)}
+        names -= await self._replicas()
         if len(names) > _MAX_DATABASE_LISTINGS or (names and self.selection.is_whole_account):
             return [each for each in await self.inventory.objects(listed) if each.parts[:1] in names]
         return [each for name in sorted(names) for each in await self.inventory.objects(listed, name)]
+
+    async def _replicas(self) -> set[tuple[str, ...]]:
+        """Return the names of the secondary databases, whose origin in SHOW DATABASES is not documented."""
+        account = await self.reader.snowflake.account_key(self.reader.settings)
+        replicated = await self.inventory.objects(ListedType("REPLICATION DATABASES", Scope.ACCOUNT))
+        return {each.parts for each in replicated if is_local_replica(each.row, account)}
 
 
 def is_relation(kind: Kind) -> bool:

@@ -7,7 +7,7 @@ is invalid or differs is left out, so adopting the object changes nothing.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -37,32 +37,46 @@ class NotReadable(NotConvertible):
 
 @dataclass(frozen=True, slots=True)
 class ObservedSpec:
-    """The fields to write, the same as a model, and notes for the reader of the manifest."""
+    """The fields to write, and the same as a model.
+
+    Attributes:
+        remarks: Sentences for the reader of the manifest.
+        left_out: The reason for each field that has a value in Snowflake and is not written. Each is a failure.
+    """
 
     values: Mapping[str, Any]
     spec: SnowflakeSpec
-    notes: tuple[str, ...]
+    remarks: tuple[str, ...]
+    left_out: tuple[str, ...]
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """The comments above the manifest."""
+        return (*self.remarks, *(f"{each}." for each in self.left_out))
 
 
 def observed_spec(kind: Kind, identity: Mapping[str, object], observation: Observation) -> ObservedSpec:
     """Return the spec of an object or binding, given the fields that identify it. Raise NotConvertible."""
-    values, notes = dict(identity), list[str]()
+    values, remarks, left_out = dict(identity), list[str](), list[str]()
     for field in kind.fields:
         if _is_confidential(kind, field):
-            notes += _confidential_notes(field, observation)
+            remarks += _secret_remarks(field, observation)
+            if (observed := field.property.read(observation)) is not UNKNOWN and observed:
+                left_out.append(f"{field.name} is left out, because it can contain a secret; add it to the manifest")
             continue
         try:
             if (value := _read_field(kind, field, observation)) is not None:
                 values[field.name] = value
         except PARSE_ERRORS:
-            notes.append(f"{field.name} is left out, because its value in Snowflake is not recognized.")
+            left_out.append(f"{field.name} is left out, because its value in Snowflake is not recognized")
     try:
         values |= kind.imports.adjust(observation, values)
     except (TypeError, LookupError, AttributeError) as error:
         raise NotConvertible("Snowflake returns it in a form that is not recognized") from error
     except ValueError as error:
         raise NotConvertible(str(error)) from error
-    return matching_spec(kind, {key: each for key, each in values.items() if each is not None}, observation, notes)
+    values = {key: each for key, each in values.items() if each is not None}
+    return matching_spec(kind, values, observation, remarks, left_out)
 
 
 def _read_field(kind: Kind, field: SpecField, observation: Observation) -> object:
@@ -93,17 +107,16 @@ def _is_confidential(kind: Kind, field: SpecField) -> bool:
     return not is_public and Content.SQL not in declarations(declared).get("value", ())
 
 
-def _confidential_notes(field: SpecField, observation: Observation) -> Iterator[str]:
+def _secret_remarks(field: SpecField, observation: Observation) -> Iterator[str]:
     prop = field.property
-    observed = prop.read(observation) if prop.observe else None
-    if observed is UNKNOWN and prop.sent_on_change:
+    if prop.observe and prop.sent_on_change and prop.read(observation) is UNKNOWN:
         example = ": {name: SECRET, key: KEY}" if isinstance(prop.codec, SecretCodec) else ""
         yield f"{field.name} is set in Snowflake and is not managed. To manage it, add {field.name}{example}."
-    elif observed and observed is not UNKNOWN:
-        yield f"{field.name} is set in Snowflake. It is left out and not managed, because it can contain a secret."
 
 
-def matching_spec(kind: Kind, values: Mapping[str, Any], observation: Observation, notes: list[str]) -> ObservedSpec:
+def matching_spec(
+    kind: Kind, values: Mapping[str, Any], observation: Observation, remarks: Sequence[str], left_out: Sequence[str]
+) -> ObservedSpec:
     """Return the spec without the optional fields that are invalid or differ from the observation."""
     required = {info.alias for info in kind.spec.model_fields.values() if info.is_required()}
     # Without its arguments, the spec would name another function or procedure.
@@ -111,17 +124,20 @@ def matching_spec(kind: Kind, values: Mapping[str, Any], observation: Observatio
         each.name for each in kind.fields if kind.signature and each.property.position is ClausePosition.ELEMENTS
     }
     optional = {each.name for each in kind.fields if each.property.observe} - required
+    removed: dict[str, str] = {}
     while True:
         spec, problems = _check(kind, values, observation)
         if spec and not problems:
             # Snowflake does not return these values, so the adoption would send them.
             is_assumed = find_secret_references(spec) or any(_unobserved(kind, spec, observation))
             policies = {"managementPolicies": {"assumeApplied": True}} if is_assumed else {}
-            return ObservedSpec({**values, **policies}, spec, tuple(notes))
+            reasons = (f"{name} is left out, because it {why}" for name, why in removed.items())
+            return ObservedSpec({**values, **policies}, spec, tuple(remarks), (*left_out, *reasons))
         if not (removable := problems.keys() & optional & values.keys()):
             error = NotReadable if _MISSING in problems.values() else NotConvertible
-            raise error("; ".join(f"{name} {why}".strip() for name, why in problems.items()))
-        notes += (f"{name} is left out, because it {problems[name]}." for name in sorted(removable))
+            # If a rule requires a field that was removed, the reason for its removal is the cause.
+            raise error("; ".join(f"{name} {why}".strip() for name, why in (problems | removed).items()))
+        removed |= {name: problems[name] for name in sorted(removable)}
         values = {key: each for key, each in values.items() if key not in removable}
 
 

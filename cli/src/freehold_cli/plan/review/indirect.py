@@ -31,11 +31,11 @@ SOURCE_FIELDS = frozenset({
     "statement", "query", "body", "handler", "imports", "stagedImports", "packages", "artifactRepository", "secrets",
     "externalAccessIntegrations", "url", "endpoint", "origin", "requestTranslator", "responseTranslator",
 })  # fmt: skip
-LOGIN_FIELDS = frozenset({
-    "password", "rsaPublicKey", "rsaPublicKeyValue", "rsaPublicKey2", "rsaPublicKey2Value", "workloadIdentity",
-    "loginName", "email", "type", "daysToExpiry", "minsToUnlock",
-})  # fmt: skip
-"""The fields of a user that decide who can log in. An identity provider finds a user by its login name or email."""
+_LOGIN_ATTRIBUTES = {each.attribute for each in KINDS["User"].fields if each.property.decides == "login"}
+LOGIN_FIELDS = frozenset(
+    each.name for each in KINDS["User"].fields if (each.property.resolves_to or each.attribute) in _LOGIN_ATTRIBUTES
+).difference(DISABLING_VALUES)
+"""The fields that decide who can log in as a user. The access graph shows whether the user is disabled."""
 
 
 def find_unknowns(entry: PlanEntry) -> Iterator[Unknown]:

@@ -289,10 +289,13 @@ class ImportOptions:
     Attributes:
         adjust: Returns the fields that depend on others, by manifest name. None removes a field. It receives the
             observation and the values so far. It raises ValueError with the reason if no spec describes the object.
+        omitted: Returns the lowercase names of the properties that the object has, but that an import cannot write.
+            It reports them, as it reports the fields that no query shows.
+        not_needed: Returns the lowercase keywords of those fields that the object cannot have or no longer needs.
         queries: Queries that only `adjust` reads.
         related: Returns more such queries, for other objects that the SHOW row names.
         is_system: Returns True for the SHOW row of an object that Snowflake itself creates.
-        is_preferred: Returns False for a SHOW row that the kind can adopt, but that another kind describes better.
+        is_preferred: Returns False for an object that the kind can adopt, but that another kind describes better.
         searches: Find the bindings of a binding kind.
         grants: Takes the place of `searches` for a grant, because all grants are listed together.
         provisioner: The field with the role through which an identity provider manages users and roles.
@@ -300,10 +303,12 @@ class ImportOptions:
     """
 
     adjust: Callable[[Observation, Mapping[str, Any]], Mapping[str, object]] = lambda _observation, _values: {}
+    omitted: Callable[[Observation], Iterable[str]] = lambda _observation: ()
+    not_needed: Callable[[Mapping[str, Any]], Iterable[str]] = lambda _values: ()
     queries: tuple[Query, ...] = ()
     related: Callable[[Row], Iterable[Query]] = lambda _row: ()
     is_system: Callable[[Row], bool] = lambda _row: False
-    is_preferred: Callable[[Row], bool] = lambda _row: True
+    is_preferred: Callable[[Observation], bool] = lambda _observation: True
     searches: tuple[BindingSearch, ...] = ()
     grants: GrantImport | None = None
     provisioner: str = ""

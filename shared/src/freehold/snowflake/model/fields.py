@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from typing import Any, TypedDict, Unpack, get_args
+from typing import Any, Literal, TypedDict, Unpack, get_args
 
 from pydantic import BaseModel, Field
 
@@ -72,7 +72,9 @@ class Options(Constraints, total=False):
     change: Change
     server_default: Any
     initial: Any
+    decides: Literal["cost", "login"] | None
     is_default: Callable[[Observation], bool]
+    restated: bool
     create: bool
     or_alter: bool | None
     create_only: bool

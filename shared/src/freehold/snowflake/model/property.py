@@ -340,8 +340,12 @@ class Property:
         server_default: Value of an object created without the field, if that is certain.
         initial: Value of most objects that were created without the field, as a manifest writes it. An import omits it.
             It is needed only if it is not empty, and neither `reset` nor `server_default` has it.
+        decides: The value decides the cost of the object, or who can log in. An import writes it even if it is the
+            default, because a field that is not written is not managed.
         is_default: Returns True if omitting the field from CREATE OR ALTER changes nothing. It is needed only if
             `server_default` cannot describe that state.
+        restated: If the spec omits the field, CREATE OR ALTER repeats its observed value. Use it if the default
+            depends on the account.
         create: Allowed in CREATE. If False, the field is altered right after creation.
         or_alter: Allowed in CREATE OR ALTER. None means the same as `create`.
         create_only: Takes effect at creation and is ignored afterwards.
@@ -385,7 +389,9 @@ class Property:
     change: Change = Change.ALTER
     server_default: Any = None
     initial: Any = None
+    decides: Literal["cost", "login"] | None = None
     is_default: Callable[[Observation], bool] | None = None
+    restated: bool = False
     create: bool = True
     or_alter: bool | None = None
     create_only: bool = False
@@ -489,8 +495,10 @@ class Property:
             return UNKNOWN
 
     def spec_value(self, observed: Any, *, keep_default: bool = False) -> object:
-        """Return a result of `read` as a manifest writes it. None means unset, unknown, or the default."""
+        """Return a result of `read` as a manifest writes it. None means unset, unknown, or an omitted default."""
         value = None if observed is None or observed is UNKNOWN else self.codec.spec_value(observed)
+        if self.decides and value not in ("", {}):
+            return value
         default = self.effective_value(None) if self.initial is None else self.initial
         is_default = (
             not value if default is None else value == (list(default) if isinstance(default, tuple) else default)

@@ -8,7 +8,7 @@ HMAC, so it does not overwrite a password that the user has since changed.
 from __future__ import annotations
 
 import hmac
-from typing import Any, Unpack
+from typing import Any, Literal, Unpack
 
 from pydantic import Field
 
@@ -56,6 +56,7 @@ def secret(
     reset: Reset = UNSET,
     ignored_error: IgnoredError | None = None,
     details: tuple[str, ...] = (),
+    decides: Literal["login"] | None = None,
     **constraints: Unpack[Constraints],
 ) -> Any:
     """Declare a `SecretKeyReference` field for a property that Snowflake never returns.
@@ -71,6 +72,7 @@ def secret(
         separate_statement=ignored_error is not None,
         secret=True,
         on_change=True,
+        decides=decides,
         ignored_error=ignored_error,
         details=details,
         **constraints,

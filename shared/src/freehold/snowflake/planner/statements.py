@@ -237,7 +237,19 @@ def build_create_or_alter(
             return None
     if _values_lost(kind, spec, observation, diffs):
         return None
-    return kind.build_create(target, spec, or_alter=True)
+    return kind.build_create(target, _with_restated_values(kind, spec, observation, diffs), or_alter=True)
+
+
+def _with_restated_values(
+    kind: Kind, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
+) -> SnowflakeSpec:
+    """Return the spec with the observed value of each `restated` field that it neither sets nor resets."""
+    reset = {each.name for each in diffs if each.reset}
+    for each in kind.fields:
+        prop = each.property
+        if prop.restated and each.value(spec) is None and each.name not in reset:
+            spec = spec.model_copy(update={each.attribute: prop.spec_value(prop.read(observation))})
+    return spec
 
 
 def _values_lost(
@@ -282,7 +294,7 @@ def _is_lost_if_omitted(field: SpecField, observation: Observation, reset: Colle
         # CREATE OR ALTER cannot reset a field that requires recreation. The values that a broken object hides cannot
         # be kept in any other way either.
         return prop.change is not Change.RECREATE and not observation.broken
-    if observed is None or (isinstance(observed, Sized) and not observed):
+    if prop.restated or observed is None or (isinstance(observed, Sized) and not observed):
         return False
     default = prop.effective_value(None)
     return default is None or not prop.codec.matches(default, prop.codec.after_resets(observed, field.name, reset))

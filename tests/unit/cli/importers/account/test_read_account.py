@@ -31,6 +31,12 @@ from tests.harness.fakes.reconciler import SETTINGS
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
 SETUP = ("CREATE ROLE R", "CREATE WAREHOUSE W", "CREATE DATABASE D", "CREATE SCHEMA D.S")
+NEW_USER = {"name": "U", "loginName": "U", "disabled": False, "type": "PERSON"}
+NEW_WAREHOUSE = {
+    "name": "W", "warehouseType": "STANDARD", "warehouseSize": "XSMALL", "maxClusterCount": 1, "minClusterCount": 1,
+    "scalingPolicy": "STANDARD", "autoSuspend": 600, "autoResume": True, "enableQueryAcceleration": False,
+    "queryAccelerationMaxScaleFactor": 8, "generation": "1",
+}  # fmt: skip
 MASKED_TABLE = (
     "CREATE MASKING POLICY D.S.M AS (V VARCHAR) RETURNS VARCHAR -> V",
     "CREATE TABLE D.S.T (A VARCHAR MASKING POLICY D.S.M, PRIMARY KEY (A))",
@@ -63,14 +69,14 @@ def reasons(result: ImportResult) -> dict[str, str]:
     return {each.source: each.reason for each in result.skipped}
 
 
-async def test_new_objects_have_only_their_names() -> None:
+async def test_new_objects_have_only_their_names_and_what_decides_cost_or_login() -> None:
     result = await read(account("CREATE USER U"))
     assert specs(result) == {
         "AccountRole R": {"name": "R"},
         "Database D": {"name": "D"},
         "Schema D.S": {"databaseName": "D", "name": "S"},
-        "User U": {"name": "U"},
-        "Warehouse W": {"name": "W"},
+        "User U": NEW_USER,
+        "Warehouse W": NEW_WAREHOUSE,
     }
     assert {reasons(result)[each] for each in ("role SYSADMIN", "database SNOWFLAKE", "schema D.PUBLIC")} == {
         "system object"
@@ -105,7 +111,7 @@ async def test_scim_user_is_skipped_and_password_is_only_noted() -> None:
         "CREATE USER U PASSWORD = 'Correct-Horse-9'",
     )
     result = await read(rig, kinds=["User"])
-    assert specs(result) == {"User U": {"name": "U"}}
+    assert specs(result) == {"User U": NEW_USER}
     assert result.resources[0].notes[0].startswith("password is set in Snowflake and is not managed")
     assert "identity provider" in reasons(result)["user SYNCED"]
 

@@ -105,7 +105,8 @@ def _bind_notifications(context: Context, pipe: CatalogObject) -> PropertyValues
     if not (integration := pipe.properties["INTEGRATION"]):
         if cloud in {"AZURE", "GCP"}:
             raise errors.unnumbered("AUTO_INGEST from Azure or Google Cloud Storage requires an INTEGRATION.")
-        return {"CHANNEL": f"arn:aws:sqs:us-west-2:123456789012:sf-snowpipe-{context.identity.locator}"}
+        own_queue = f"arn:aws:sqs:us-west-2:123456789012:sf-snowpipe-{context.identity.locator}"
+        return {"CHANNEL": pipe.properties["AWS_SNS_TOPIC"] or own_queue}
     (name,) = name_from_string(str(integration), parts=1)
     queue = require_queue(context, name, "INBOUND", cloud)
     return {"INTEGRATION": name, "CHANNEL": channel(queue) if queue else "projects/devstack/subscriptions/snowpipe"}

@@ -1,4 +1,4 @@
-"""GET_DDL for functions and procedures: the signature, the return type, the language or API integration and the body.
+"""GET_DDL for functions and procedures: the signature, return type, language or API integration, behavior and body.
 
 https://docs.snowflake.com/en/sql-reference/functions/get_ddl
 """
@@ -33,6 +33,10 @@ def _get_ddl(context: Context, arguments: tuple[Cell, ...]) -> Cell:
     clause = f"LANGUAGE {properties['LANGUAGE']}"
     if properties["LANGUAGE"] == external.LANGUAGE:
         kind, clause = f"EXTERNAL {kind}", f"API_INTEGRATION = {_quote(str(properties['API_INTEGRATION']))}"
+    if properties.get("NULL_HANDLING") == "RETURNS NULL ON NULL INPUT":
+        clause += "\nSTRICT"
+    if properties.get("VOLATILITY") == "IMMUTABLE":
+        clause += "\nIMMUTABLE"
     body = "" if properties["BODY"] is None else "\nAS '{}'".format(str(properties["BODY"]).replace("'", "''"))
     returns = returns_of(properties).describe_text
     return f"CREATE OR REPLACE {kind} {_quote(routine.name)}({signature})\nRETURNS {returns}\n{clause}{body};"

@@ -8,13 +8,11 @@ from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.objects.integrations.external_access import format_secrets
 from freehold_devstack.snowflake.objects.routines import external, jvm
 from freehold_devstack.snowflake.objects.routines.languages import HANDLER_LANGUAGES, PYTHON, SQL
-from freehold_devstack.snowflake.objects.routines.python import resolve_packages
+from freehold_devstack.snowflake.objects.routines.python import PYPI_REPOSITORY, resolve_packages
 from freehold_devstack.snowflake.objects.routines.signature import arguments_of, returns_of
 from freehold_devstack.snowflake.sql.parser import format_identifier, format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, number, text
 from freehold_devstack.snowflake.sql.values import Scalar, Value
-
-_PYPI_REPOSITORY = ("SNOWFLAKE", "SNOWPARK", "PYPI_SHARED_REPOSITORY")
 
 
 def yes_no(value: bool) -> str:
@@ -107,7 +105,7 @@ def _handler_rows(context: Context, routine: CatalogObject) -> Iterator[tuple[st
 
 def _python_rows(context: Context, routine: CatalogObject) -> Iterator[tuple[str, Scalar]]:
     packages = as_strings(routine.properties["PACKAGES"])
-    default = _PYPI_REPOSITORY if context.identity.python_packages == "PYPI" else ()
+    default = PYPI_REPOSITORY if context.identity.python_packages == "PYPI" else ()
     repository = as_strings(routine.properties["ARTIFACT_REPOSITORY"]) or default
     yield "packages", _format_packages(() if repository else packages)
     if repository:

@@ -9,7 +9,12 @@ from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
 from freehold_devstack.snowflake.objects.routines import external, jvm
 from freehold_devstack.snowflake.objects.routines.jvm import JAVA, SCALA
-from freehold_devstack.snowflake.objects.routines.python import SNOWPARK, package_name, resolve_packages
+from freehold_devstack.snowflake.objects.routines.python import (
+    PYPI_REPOSITORY,
+    SNOWPARK,
+    package_name,
+    resolve_packages,
+)
 from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import DataType
@@ -112,7 +117,7 @@ def _check_python(context: Context, routine: CatalogObject) -> None:
         raise errors.unnumbered("Property 'handler' must be specified", prefix="")
     if version in _RETIRED_PYTHON_VERSIONS:
         raise errors.runtime_retired("Python", str(version), _PYTHON_VERSIONS[0])
-    if (repository := properties["ARTIFACT_REPOSITORY"]) is not None:
+    if (repository := properties["ARTIFACT_REPOSITORY"]) not in (None, PYPI_REPOSITORY):
         context.require_provided("ARTIFACT REPOSITORY", as_strings(repository))
     if context.current("WAREHOUSE") is None:
         raise errors.python_warehouse(routine.kind)

@@ -8,6 +8,8 @@ from collections.abc import Callable, Iterable, Mapping
 from freehold_devstack.snowflake.objects.routines.signature import ReturnType, SignatureArgument
 from freehold_devstack.snowflake.sql import errors
 
+PYPI_REPOSITORY = ("SNOWFLAKE", "SNOWPARK", "PYPI_SHARED_REPOSITORY")
+"""The artifact repository that every account has."""
 SNOWPARK = "snowflake-snowpark-python"
 """Required by every Python procedure."""
 

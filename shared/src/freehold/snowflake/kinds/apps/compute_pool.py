@@ -95,11 +95,13 @@ class ComputePoolSpec(ObjectSpec):
         "INSTANCE_FAMILY", show="instance_family", codec=Choice(quoted=False), cost=_suspension_cost, required=True
     )
     """Machine type, such as CPU_X64_XS. SHOW COMPUTE POOL INSTANCE FAMILIES lists those of the region."""
-    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True)
+    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True, decides="cost")
     """Resumes a suspended pool when a service or job starts. Defaults to true."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
     """Creates the pool in the suspended state. Has no effect after creation."""
-    auto_suspend_secs: int | None = prop("AUTO_SUSPEND_SECS", show="auto_suspend_secs", ge=0, initial=3600)
+    auto_suspend_secs: int | None = prop(
+        "AUTO_SUSPEND_SECS", show="auto_suspend_secs", ge=0, initial=3600, decides="cost"
+    )
     """Seconds without services or jobs after which the pool is suspended. 0 means never. Defaults to 3600."""
     comment: Text | None = comment()
     """Comment on the pool."""

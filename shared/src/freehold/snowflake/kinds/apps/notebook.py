@@ -100,7 +100,7 @@ class NotebookSpec(RenamableSpec, InSchemaSpec):
     query_warehouse_ref: Reference | None = ref("Warehouse", resolves_to="query_warehouse")
     """Reference to a Warehouse resource. Alternative to queryWarehouse."""
     idle_auto_shutdown_time_seconds: int | None = _fields.column_prop(
-        "IDLE_AUTO_SHUTDOWN_TIME_SECONDS", reset=set_to(_DEFAULT_IDLE_SECONDS), ge=60, le=259_200
+        "IDLE_AUTO_SHUTDOWN_TIME_SECONDS", reset=set_to(_DEFAULT_IDLE_SECONDS), ge=60, le=259_200, decides="cost"
     )
     """Seconds of inactivity after which a session ends. Defaults to 1800."""
     # Snowflake does not unset both warehouses in one statement.

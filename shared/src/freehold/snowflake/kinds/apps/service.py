@@ -177,7 +177,7 @@ class ServiceSpec(InSchemaSpec):
     """Reference to an InternalStage resource. Alternative to specificationStage."""
     using: list[TemplateValue] | None = checked(str, default=None, min_length=1, max_length=100)
     """Values of the template's variables. They appear in DESCRIBE SERVICE, so they must not be secret."""
-    auto_suspend_secs: int | None = prop("AUTO_SUSPEND_SECS", show="auto_suspend_secs", ge=0)
+    auto_suspend_secs: int | None = prop("AUTO_SUSPEND_SECS", show="auto_suspend_secs", ge=0, decides="cost")
     """Seconds of inactivity after which the service is suspended. Defaults to 0, which means never."""
     external_access_integrations: _fields.IntegrationNames | None = prop(
         "EXTERNAL_ACCESS_INTEGRATIONS",
@@ -190,15 +190,19 @@ class ServiceSpec(InSchemaSpec):
     """External access integrations that allow the service to reach hosts outside Snowflake."""
     external_access_integration_refs: list[Reference] | None = _fields.integration_refs()
     """References to ExternalAccessIntegration resources. Alternative to externalAccessIntegrations."""
-    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True)
+    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True, decides="cost")
     """Resumes a suspended service when it receives a request. Defaults to true."""
-    min_instances: int | None = prop("MIN_INSTANCES", show="min_instances", reset=set_to(1), ge=0, le=_MAX_INSTANCES)
+    min_instances: int | None = prop(
+        "MIN_INSTANCES", show="min_instances", reset=set_to(1), ge=0, le=_MAX_INSTANCES, decides="cost"
+    )
     """Minimum number of instances. Defaults to 1."""
     min_ready_instances: int | None = prop(
         "MIN_READY_INSTANCES", show="min_ready_instances", default_from="minInstances", ge=1, le=_MAX_INSTANCES
     )
     """Number of instances that must be ready before the service receives requests. Defaults to minInstances."""
-    max_instances: int | None = prop("MAX_INSTANCES", show="max_instances", reset=set_to(1), ge=1, le=_MAX_INSTANCES)
+    max_instances: int | None = prop(
+        "MAX_INSTANCES", show="max_instances", reset=set_to(1), ge=1, le=_MAX_INSTANCES, decides="cost"
+    )
     """Maximum number of instances. Defaults to 1."""
     query_warehouse: _fields.WarehouseName | None = prop("QUERY_WAREHOUSE", show="query_warehouse", codec=Identifier())
     """Default warehouse for the queries of the containers."""

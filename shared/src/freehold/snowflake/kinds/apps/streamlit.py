@@ -5,7 +5,7 @@ Sources: CREATE STREAMLIT, ALTER STREAMLIT and DESCRIBE STREAMLIT in the Snowfla
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Annotated, Any
 
 from freehold.api.access import Operation
@@ -18,7 +18,15 @@ from freehold.base.sql import Sql
 from freehold.snowflake.kinds.apps import _fields
 from freehold.snowflake.kinds.apps._fields import APP_COLUMNS
 from freehold.snowflake.kinds.common import handlers
-from freehold.snowflake.model.capabilities import AlterOptions, CreateOptions, Health, ObjectType, Query, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    CreateOptions,
+    Health,
+    ImportOptions,
+    ObjectType,
+    Query,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Choice, Codec, Comment, Identifier
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -87,6 +95,12 @@ def _observe_source(observation: Observation) -> object:
         return root
     location = _fields.described_column("live_version_location_uri")(observation)
     return UNKNOWN if location is UNKNOWN else location is not None
+
+
+def _omitted(observation: Observation) -> Iterator[str]:
+    """An app without a root location has its own copy of its files, and does not show their source."""
+    if _observe_root_location(observation) is None:
+        yield "from"
 
 
 def _add_live_version(target: Target, _desired: str | None, _observed: object) -> Sequence[Sql]:
@@ -174,7 +188,7 @@ class StreamlitSpec(RenamableSpec, InSchemaSpec):
     imports: list[handlers.Import] | None = _fields.column_prop(
         "IMPORTS",
         "import_urls",
-        empty="",
+        observe=handlers.with_qualified_stages(_fields.described_column("import_urls", empty=""), "database_name"),
         codec=handlers.StagedFilesCodec(),
         reset=set_to(()),
         check=handlers.parse_staged_file,
@@ -247,4 +261,5 @@ STREAMLIT = ObjectKind(
     ),
     validate=lambda spec: handlers.secret_errors(spec.secrets or ()),
     warnings=_warnings,
+    imports=ImportOptions(omitted=_omitted),
 )

@@ -30,6 +30,8 @@ from freehold.snowflake.model.codecs import Codec, StringSet
 from freehold.snowflake.model.fields import name_in_schema, ref
 from freehold.snowflake.model.observation import (
     UNKNOWN,
+    FieldReader,
+    Observation,
 )
 
 Import = Annotated[
@@ -47,7 +49,7 @@ NameParser = Callable[[str], tuple[str, ...]]
 
 
 class StagedFilesCodec(Codec):
-    """Codec for staged files. Snowflake prints fully qualified stage names, but a spec may use partial names."""
+    """Codec for staged files. Observed stage names are fully qualified, but a spec may use partial names."""
 
     def render(self, value: Sequence[str | StagePath]) -> Sql:
         # Snowflake rejects duplicate files.
@@ -71,6 +73,25 @@ class StagedFilesCodec(Codec):
 
     def spec_value(self, observed: Sequence[StagePath], /) -> object:
         return [format_stage_path(each, qualified_as_needed) for each in observed]
+
+
+_PRINTED_PART = r'(?:[\w$]++|"[^"]++")'
+_PARTIAL_STAGE = re.compile(rf"((?:^|[\[,] ?)@)({_PRINTED_PART}\.)?({_PRINTED_PART}/)")
+
+
+def with_qualified_stages(read: FieldReader, database_column: str) -> FieldReader:
+    """Return a reader for staged files that resolves partial stage names against the schema of the object."""
+
+    def observe(observation: Observation) -> object:
+        def qualify(found: re.Match[str]) -> str:
+            columns = (database_column,) if found[2] else (database_column, "schema_name")
+            container = qualified_as_needed(str(observation.row[each]) for each in columns)
+            return f"{found[1]}{container}.{found[2] or ''}{found[3]}"
+
+        listed = read(observation)
+        return _PARTIAL_STAGE.sub(qualify, listed) if isinstance(listed, str) else listed
+
+    return observe
 
 
 def parse_staged_file(text: str, split_name: NameParser = split_exact) -> StagePath:

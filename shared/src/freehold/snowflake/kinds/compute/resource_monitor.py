@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Annotated, Any, Literal
 
@@ -219,6 +219,12 @@ def _warnings(spec: ResourceMonitorSpec) -> tuple[str, ...]:
     return ("spec.creditQuota has no effect without triggers; add spec.triggers",)
 
 
+def _omitted(observation: Observation) -> Iterator[str]:
+    """No kind assigns a monitor to the account."""
+    if observation.row.get("level") == "ACCOUNT":
+        yield "level"
+
+
 def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     """Omit the schedule of a monitor that was created without one. It starts on the first day of that month."""
     start = _TimestampCodec().read(observation.row.get("start_time"))
@@ -295,5 +301,5 @@ RESOURCE_MONITOR = ObjectKind(
         ),
     ),
     warnings=_warnings,
-    imports=ImportOptions(adjust=_imported),
+    imports=ImportOptions(adjust=_imported, omitted=_omitted),
 )

@@ -99,6 +99,13 @@ _NOT_INTERACTIVE = (
     "resourceConstraint",
     "generation",
 )
+_ENTERPRISE_ONLY = (
+    "maxClusterCount",
+    "minClusterCount",
+    "scalingPolicy",
+    "enableQueryAcceleration",
+    "queryAccelerationMaxScaleFactor",
+)
 _ADAPTIVE_ONLY = ("maxQueryPerformanceLevel", "queryThroughputMultiplier")
 INAPPLICABLE_FIELDS: Mapping[str, tuple[str, ...]] = {
     "STANDARD": (*_ADAPTIVE_ONLY, "resourceConstraint"),
@@ -245,7 +252,7 @@ _RESET_GENERATION = Reset(
 )
 
 
-_cluster_count = partial(prop, missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS, initial=1)
+_cluster_count = partial(prop, missing=1, reset=_RESET_CLUSTER_COUNT, ge=1, le=MAX_CLUSTERS, initial=1, decides="cost")
 
 
 WarehouseType = Literal["STANDARD", "SNOWPARK-OPTIMIZED", "ADAPTIVE", "INTERACTIVE"]
@@ -263,27 +270,28 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
         # An interactive warehouse uses CREATE INTERACTIVE WAREHOUSE instead.
         clause=lambda value: None if value == INTERACTIVE else sql.sql("WAREHOUSE_TYPE = {v}", v=sql.literal(value)),
         recreate_when=lambda old, new: (old == INTERACTIVE) != (new == INTERACTIVE),
+        decides="cost",
     )
     """Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place to or from
     INTERACTIVE.
     """
-    warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP)
+    warehouse_size: Size | None = prop("WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP, decides="cost")
     """Size of the warehouse. Removing the field keeps the current size."""
     max_cluster_count: int | None = _cluster_count("MAX_CLUSTER_COUNT", show="max_cluster_count")
     """Maximum number of clusters. Larger sizes allow fewer clusters. Requires Enterprise Edition."""
     min_cluster_count: int | None = _cluster_count("MIN_CLUSTER_COUNT", show="min_cluster_count")
     """Minimum number of clusters while the warehouse is running. Requires Enterprise Edition."""
     scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop(
-        "SCALING_POLICY", show="scaling_policy", initial="STANDARD"
+        "SCALING_POLICY", show="scaling_policy", initial="STANDARD", decides="cost"
     )
     """Policy for starting clusters. STANDARD minimizes queuing, and ECONOMY keeps clusters fully loaded."""
     auto_suspend: int | None = prop(
-        "AUTO_SUSPEND", show="auto_suspend", codec=Number(absent=0), reset=set_to(600), ge=0
+        "AUTO_SUSPEND", show="auto_suspend", codec=Number(absent=0), reset=set_to(600), ge=0, decides="cost"
     )
     """Seconds of inactivity after which the warehouse is suspended. 0 means never. An interactive warehouse requires 0
     or at least 86400.
     """
-    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True)
+    auto_resume: bool | None = prop("AUTO_RESUME", show="auto_resume", initial=True, decides="cost")
     """Resumes a suspended warehouse when a query is submitted."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
     """Creates the warehouse in the suspended state. Has no effect after creation."""
@@ -295,10 +303,17 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     """Reference to a ResourceMonitor resource. Alternative to resourceMonitor."""
     comment: Text | None = comment()
     """Comment on the warehouse."""
-    enable_query_acceleration: bool | None = prop("ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration")
+    enable_query_acceleration: bool | None = prop(
+        "ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration", decides="cost"
+    )
     """Enables the query acceleration service, which runs parts of queries on shared compute."""
     query_acceleration_max_scale_factor: int | None = prop(
-        "QUERY_ACCELERATION_MAX_SCALE_FACTOR", show="query_acceleration_max_scale_factor", ge=0, le=100, initial=8
+        "QUERY_ACCELERATION_MAX_SCALE_FACTOR",
+        show="query_acceleration_max_scale_factor",
+        ge=0,
+        le=100,
+        initial=8,
+        decides="cost",
     )
     """Maximum compute for query acceleration, as a multiple of the warehouse size. 0 means no limit."""
     resource_constraint: (
@@ -310,9 +325,12 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
         reset=_RESET_CONSTRAINT,
         codec=Choice(case={f"MEMORY_{n}X_X86": f"MEMORY_{n}X_x86" for n in (1, 16, 64)}),
         initial=DEFAULT_CONSTRAINT,
+        decides="cost",
     )
     """Memory and CPU architecture of a Snowpark-optimized warehouse. Each value supports only certain sizes."""
-    generation: Literal["1", "2"] | None = prop("GENERATION", show="generation", reset=_RESET_GENERATION, initial="1")
+    generation: Literal["1", "2"] | None = prop(
+        "GENERATION", show="generation", reset=_RESET_GENERATION, initial="1", decides="cost"
+    )
     """Hardware generation of a standard warehouse."""
     max_concurrency_level: int | None = parameter("MAX_CONCURRENCY_LEVEL", ge=1)
     """Number of statements that a cluster runs concurrently before it queues further statements."""
@@ -325,7 +343,7 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     ) = prop("MAX_QUERY_PERFORMANCE_LEVEL", show="max_query_performance_level", codec=SIZE)
     """Maximum compute for a single query in an adaptive warehouse."""
     query_throughput_multiplier: int | None = prop(
-        "QUERY_THROUGHPUT_MULTIPLIER", show="query_throughput_multiplier", ge=0
+        "QUERY_THROUGHPUT_MULTIPLIER", show="query_throughput_multiplier", ge=0, decides="cost"
     )
     """Throughput multiplier of an adaptive warehouse. Must be at least 2, or 0 for no limit."""
     tables: list[Annotated[str, Field(max_length=1024), Names("TABLE", "use", split_exact)]] | None = custom(
@@ -366,11 +384,12 @@ def _warnings(spec: WarehouseSpec) -> Iterator[str]:
         )
 
 
-def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     type_ = values.get("warehouseType", "STANDARD")
     omitted = _NOT_INTERACTIVE if type_ == INTERACTIVE else INAPPLICABLE_FIELDS.get(type_, ())
-    has_default_size = type_ == "STANDARD" and values.get("warehouseSize") == "XSMALL"
-    return dict.fromkeys((*omitted, *["warehouseSize"] * has_default_size))
+    if "max_cluster_count" not in observation.row:  # Standard Edition
+        omitted += _ENTERPRISE_ONLY
+    return dict.fromkeys(omitted)
 
 
 def _monitor_name(warehouse: Row) -> object:

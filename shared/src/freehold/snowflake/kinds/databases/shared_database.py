@@ -19,6 +19,7 @@ from freehold.snowflake.model.capabilities import (
     AlterOptions,
     CreateOptions,
     Health,
+    ImportOptions,
     ObjectType,
     Pending,
     ShowOptions,
@@ -161,4 +162,5 @@ SHARED_DATABASE = ObjectKind(
     write_only={"fromListing": (lambda spec: spec.from_listing, None)},
     rules=(*CONTAINER_RULES, exactly_one("fromShare", "fromListing")),
     validate=_validate,
+    imports=ImportOptions(not_needed=lambda _values: ("from_listing",)),
 )

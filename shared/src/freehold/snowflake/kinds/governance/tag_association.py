@@ -251,9 +251,12 @@ def _found(holder: Target, row: Row) -> Iterator[FoundBinding]:
     yield FoundBinding(values, holder if holder.parts else None)
 
 
+_REPORTED_TYPES = ("COMPUTE POOL", "FAILOVER GROUP", "SHARE")
+"""Further domains of TAG_REFERENCES. An import reports their tags, which this kind cannot set."""
+
 # No query that is always up to date lists the objects of a tag.
 _SEARCHES = (
-    BindingSearch(types=get_args(TaggableType), requires="TAG", query=_search_object, read=_found),
+    BindingSearch(types=(*get_args(TaggableType), *_REPORTED_TYPES), requires="TAG", query=_search_object, read=_found),
     BindingSearch(types=_TABLE_TYPES, requires="TAG", query=_search_columns, read=_found),
 )
 

@@ -212,7 +212,9 @@ class CatalogIntegrationSpec(IntegrationSpec):
         clause=lambda value: sql.sql("REST_AUTHENTICATION = {group}", group=_AUTHENTICATION.render(value)),
     )
     """Authentication at the catalog. Required for POLARIS and ICEBERG_REST. A changed Secret is sent again."""
-    refresh_interval_seconds: int | None = described("REFRESH_INTERVAL_SECONDS", reset=set_to(30), ge=30, le=86_400)
+    refresh_interval_seconds: int | None = described(
+        "REFRESH_INTERVAL_SECONDS", reset=set_to(30), ge=30, le=86_400, decides="cost"
+    )
     """Seconds between polls for automatic refresh. Defaults to 30."""
     comment: Text | None = comment(reset=set_to(""))
     """Comment on the integration."""

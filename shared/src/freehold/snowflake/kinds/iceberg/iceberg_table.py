@@ -13,6 +13,7 @@ from typing import Annotated, Any, ClassVar, Literal, Unpack
 
 import orjson
 from pydantic import Field
+from pydantic.alias_generators import to_snake
 
 from freehold.api.common import Name, Reference
 from freehold.api.model import Model
@@ -278,6 +279,7 @@ class IcebergTableSpec(TableSpec):
         reset=set_to(False),
         create=False,
         separate_statement=True,
+        decides="cost",
     )
     """Polls the catalog for changes. The resource is not Ready while the refresh fails. Not for MANAGED."""
     error_logging: bool | None = prop("ERROR_LOGGING")
@@ -384,12 +386,20 @@ def _catalog_queries(row: Row) -> Iterator[Query]:
         yield Query("catalog", lambda _table: Target("CATALOG INTEGRATION", (unquote(str(name)),)).describe())
 
 
+def _inapplicable(catalog_type: str) -> set[str]:
+    return {name for types, names in _ONLY_FOR.items() if catalog_type not in types for name in names.split()}
+
+
+def _not_needed(values: Mapping[str, Any]) -> Iterator[str]:
+    return map(to_snake, _inapplicable(values["catalogType"]))
+
+
 def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     if values.get("catalogType") == _MANAGED:
         # Snowflake appends a random suffix to the base location.
         location = str(values.get("baseLocation")).rpartition(".")[0].rstrip("/")
         is_default = location == "/".join(values[each] for each in ("databaseName", "schemaName", "name"))
-        return {"catalog": None, "baseLocation": None if is_default else location or None}
+        return {"catalog": None, "autoRefresh": None, "baseLocation": None if is_default else location or None}
     rows = tuple(row for each in _catalog_queries(observation.row) for row in each.rows(observation))
     catalog = Observation({}, details={DESCRIBE_QUERY: rows})
     if "catalogTableName" in values:
@@ -399,8 +409,7 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
         catalog_type = "DELTA_FILES"
     else:
         raise ValueError("Snowflake does not return metadataFilePath")
-    inapplicable = {name for types, names in _ONLY_FOR.items() if catalog_type not in types for name in names.split()}
-    return {**dict.fromkeys((*inapplicable, "columns")), "catalogType": catalog_type}
+    return {**dict.fromkeys((*_inapplicable(catalog_type), "columns")), "catalogType": catalog_type}
 
 
 _IRRELEVANT = frozenset({
@@ -444,5 +453,7 @@ ICEBERG_TABLE = ObjectKind(
     write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,
     validate=_validate,
-    imports=ImportOptions(adjust=_imported, related=_catalog_queries),
+    imports=ImportOptions(
+        adjust=_imported, omitted=TABLE.imports.omitted, not_needed=_not_needed, related=_catalog_queries
+    ),
 )

@@ -35,7 +35,7 @@ from freehold.snowflake.kinds.common.integrations import (
 )
 from freehold.snowflake.kinds.common.references import SecretReference
 from freehold.snowflake.kinds.integrations import _azure
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, Health, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, Health, ImportOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, QualifiedNameSet, StringSet
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, described, prop, ref
@@ -218,6 +218,12 @@ _AZURE = "self.apiProvider == 'azure_api_management'"
 _GIT = "self.apiProvider == 'git_https_api'"
 _SECRET_FIELDS = ("allowedAuthenticationSecrets", "allowedAuthenticationSecretRefs")
 
+
+def _omitted(observation: Observation) -> Iterator[str]:
+    if str(describe_property("API_PROVIDER")(observation)).lower() == "git_https_api":
+        yield "allowed_authentication_secrets"
+
+
 API_INTEGRATION = IntegrationKind(
     spec=APIIntegrationSpec,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
@@ -262,4 +268,5 @@ API_INTEGRATION = IntegrationKind(
     ),
     validate=validate_allowed_secrets,
     warnings=_warnings,
+    imports=ImportOptions(omitted=_omitted, not_needed=lambda _values: ("allowed_authentication_secrets",)),
 )

@@ -3,28 +3,104 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from typing import Any
 
+from freehold.base import sql
+from freehold.base.identifiers import qualified_as_needed
 from freehold.snowflake.model.codecs import CanonicalSql
 from freehold.snowflake.model.composite_fields import SqlFragment
+from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.lexer import InvalidBody, Tokens
 
+_TABLE = 2
+"""Index of the token after COPY INTO."""
 _PART = r'(?:[A-Za-z_][\w$]*+|"(?:[^"]|"")++")'
-_QUALIFIED_NAME = re.compile(rf"{_PART}\.{_PART}\.{_PART}(?!\.)")
-_QUALIFIED_STAGE = re.compile(rf"@{_PART}\.{_PART}\.%?{_PART}(?!\.)")
-"""A named stage, or with % the stage of a table. Pipes cannot load from a user stage."""
+_NAME = re.compile(rf"(?:({_PART})\.)?(?:({_PART}|(?<=\.))\.)?%?{_PART}(?!\.)")
+"""A name with its qualifiers. % marks the stage of a table. Pipes cannot load from a user stage."""
 
 
 class CopyStatementCodec(SqlFragment):
-    """Codec that ignores whitespace and comments. It keeps case, which matters in stage paths and JSON keys."""
+    """Codec that ignores whitespace, comments and case, except for the case of stage paths and JSON keys."""
 
     def canonical(self, value: Any) -> str:
         text = lexer.strip_semicolon(str(value).replace("\r\n", "\n"))
         try:
-            return CanonicalSql.of(" ".join(lexer.tokenize(text).as_written()), text)
+            return CanonicalSql.of(" ".join(_canonical_tokens(lexer.tokenize(text))), text)
         except InvalidBody:
             return text.strip()
+
+
+def _canonical_tokens(tokens: Tokens) -> Iterator[str]:
+    in_location = in_path = in_keys = False
+    for index, (normal, written) in enumerate(
+        zip(lexer.normalize_tokens(tokens.texts), tokens.as_written(), strict=True)
+    ):
+        in_location = normal == "@" or (in_location and tokens.starts[index] == tokens.ends[index - 1])
+        in_path = in_location and (in_path or normal == "/")
+        before, previous = tokens.at(index - 2), tokens.at(index - 1)
+        if previous == ".":
+            in_keys = in_keys or before.startswith(("$", "]", ")"))
+        elif normal != ".":
+            in_keys = previous == ":" and before != ":"
+        yield written if in_path or in_keys else normal
+
+
+def observe_copy_statement(observation: Observation) -> object:
+    """Observe the statement with fully qualified names.
+
+    Snowflake keeps the text as it was written, and not the schema of that session. The pipe's own schema is assumed.
+    """
+    row = observation.row
+    text = row.get("definition", UNKNOWN)
+    if not isinstance(text, str):
+        return text
+    try:
+        tokens = lexer.tokenize(text)
+    except InvalidBody:
+        return text
+    pieces, end = [], 0
+    for index, name in _names(tokens):
+        if name is None or name[2]:
+            continue
+        offset, missing = _missing_qualifiers(name, str(row["database_name"]), str(row["schema_name"]))
+        if tokens.texts[index].startswith("'"):
+            offset, missing = tokens.starts[index] + offset, sql.literal(missing).text[1:-1]
+        pieces += [text[end:offset], missing]
+        end = offset
+    return "".join((*pieces, text[end:]))
+
+
+def _missing_qualifiers(name: re.Match[str], database: str, schema: str) -> tuple[int, str]:
+    """Return the offset and the text to insert in `T`, `S.T` or `D..T`."""
+    if name[2] is not None:
+        return name.start(2), "PUBLIC"
+    return name.start(), qualified_as_needed((database,) if name[1] else (database, schema)) + "."
+
+
+def _names(tokens: Tokens) -> Iterator[tuple[int, re.Match[str] | None]]:
+    """Yield the token index and the name of the table, each stage and each file format. None is an invalid name."""
+    yield _TABLE, _name_at(tokens, _TABLE, "")
+    for index in tokens.find("@", "FROM", "FORMAT_NAME", "FILE_FORMAT"):
+        keyword, following = tokens.texts[index], tokens.at(index + 1)
+        if keyword == "@":
+            yield index, _name_at(tokens, index, "@")
+        elif keyword == "FROM" and following.startswith("'@"):
+            yield index + 1, _name_at(tokens, index + 1, "@")
+        elif keyword != "FROM" and following == "=" and tokens.at(index - 1) not in (".", ":", "/"):
+            value = index + 3 if tokens.at(index + 2) == ">" else index + 2
+            if tokens.at(value) not in ("", "("):
+                yield value, _name_at(tokens, value, "")
+
+
+def _name_at(tokens: Tokens, index: int, prefix: str) -> re.Match[str] | None:
+    """Match the name after the prefix of a token. A name in a string is matched in that token alone."""
+    if not (token := tokens.at(index)):
+        return None
+    if token.startswith("'"):
+        return _NAME.match(token, 1 + len(prefix))
+    return _NAME.match(tokens.source, tokens.starts[index] + len(prefix))
 
 
 def check_copy_statement(text: str) -> None:
@@ -37,18 +113,19 @@ def check_copy_statement(text: str) -> None:
     tokens = lexer.tokenize(text)
     if tokens.texts[:2] != ("COPY", "INTO"):
         raise InvalidBody("must start with COPY INTO")
-    if not tokens.at(2) or not _QUALIFIED_NAME.match(text, tokens.starts[2]):
-        raise InvalidBody("COPY INTO must be followed by a fully qualified table name, such as DB.SCHEMA.TABLE")
+    for index, name in _names(tokens):
+        if name is None or not name[2]:
+            raise InvalidBody(_unqualified_message(tokens, index))
     _check_source(tokens)
     _check_no_credentials(tokens)
-    for index in tokens.find("@", "FROM", "FORMAT_NAME"):
-        keyword, following = tokens.texts[index], tokens.at(index + 1)
-        if keyword == "@":
-            _check_stage(tokens, index)
-        elif keyword == "FROM" and following.startswith("'@"):
-            _check_stage(tokens, index + 1)
-        elif (keyword, following) == ("FORMAT_NAME", "=") and tokens.at(index + 2):
-            _check_format_name(tokens, index)
+
+
+def _unqualified_message(tokens: Tokens, index: int) -> str:
+    if index == _TABLE:
+        return "COPY INTO must be followed by a fully qualified table name, such as DB.SCHEMA.TABLE"
+    if tokens.texts[index].startswith(("@", "'@")):
+        return f"the stage in line {tokens.line(index)} must be fully qualified, such as @DB.SCHEMA.STAGE"
+    return f"FORMAT_NAME or FILE_FORMAT in line {tokens.line(index)} must be fully qualified, such as DB.SCHEMA.FORMAT"
 
 
 def _check_source(tokens: Tokens) -> None:
@@ -65,21 +142,3 @@ def _check_no_credentials(tokens: Tokens) -> None:
                 f"{tokens.texts[index]} in line {tokens.line(index)} would be visible in the pipe's definition; "
                 "configure credentials and encryption on the stage instead"
             )
-
-
-def _check_stage(tokens: Tokens, index: int) -> None:
-    if not _QUALIFIED_STAGE.match(*_name_position(tokens, index)):
-        raise InvalidBody(f"the stage in line {tokens.line(index)} must be fully qualified, such as @DB.SCHEMA.STAGE")
-
-
-def _check_format_name(tokens: Tokens, keyword: int) -> None:
-    if not _QUALIFIED_NAME.match(*_name_position(tokens, keyword + 2)):
-        raise InvalidBody(
-            f"FORMAT_NAME in line {tokens.line(keyword)} must be fully qualified, such as DB.SCHEMA.FORMAT"
-        )
-
-
-def _name_position(tokens: Tokens, index: int) -> tuple[str, int]:
-    """Return the text and offset of the name at a token. In a string, the name cannot extend beyond it."""
-    token = tokens.texts[index]
-    return (token, 1) if token.startswith("'") else (tokens.source, tokens.starts[index])

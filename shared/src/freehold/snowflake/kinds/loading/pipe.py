@@ -5,7 +5,7 @@ Sources: CREATE PIPE, ALTER PIPE, SYSTEM$PIPE_STATUS and SYSTEM$PIPE_FORCE_RESUM
 
 from __future__ import annotations
 
-import operator
+import re
 from collections.abc import Sequence
 from typing import Annotated, Literal
 
@@ -17,7 +17,11 @@ from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import arns
-from freehold.snowflake.kinds.loading._copy_statement import CopyStatementCodec, check_copy_statement
+from freehold.snowflake.kinds.loading._copy_statement import (
+    CopyStatementCodec,
+    check_copy_statement,
+    observe_copy_statement,
+)
 from freehold.snowflake.model.capabilities import (
     Adoption,
     Broken,
@@ -29,11 +33,11 @@ from freehold.snowflake.model.capabilities import (
     StateQuery,
     StatusOptions,
 )
-from freehold.snowflake.model.codecs import Identifier, IntegrationLiteral
+from freehold.snowflake.model.codecs import Identifier, IntegrationLiteral, OptionalString
 from freehold.snowflake.model.fields import clause, comment, parameter, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, column
-from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target
+from freehold.snowflake.model.property import Change, ClausePosition, Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.model.suspension import Command, Suspension
@@ -43,6 +47,12 @@ def _observe_auto_ingest(observation: Observation) -> object:
     """Observe AUTO_INGEST, which has no column. Only a pipe with automatic loading has a notification channel."""
     row = observation.row
     return bool(row["notification_channel"]) if "notification_channel" in row else UNKNOWN
+
+
+def _observe_topic(observation: Observation) -> object:
+    """Observe AWS_SNS_TOPIC, which is shown in place of Snowflake's own queue."""
+    channel = str(observation.row["notification_channel"])
+    return channel if re.match(arns.TOPIC, channel) else None
 
 
 class PipeSpec(InSchemaSpec):
@@ -66,11 +76,12 @@ class PipeSpec(InSchemaSpec):
     """Outbound queue integration that receives error notifications."""
     error_integration_ref: Reference | None = ref("QueueNotificationIntegration", resolves_to="error_integration_name")
     """Reference to a QueueNotificationIntegration resource. Alternative to errorIntegrationName."""
-    aws_sns_topic: Text | None = prop(
+    aws_sns_topic: Text | None = clause(
         "AWS_SNS_TOPIC",
-        create_only=True,
-        reset=KEEP,
-        recreate_when=operator.ne,
+        change=Change.RECREATE,
+        observe=_observe_topic,
+        source="show.notification_channel",
+        codec=OptionalString(),
         pattern=arns.TOPIC,
         max_length=2048,
     )
@@ -97,7 +108,7 @@ class PipeSpec(InSchemaSpec):
         "AS",
         operator=" ",
         change=Change.RECREATE,
-        observe=column("definition"),
+        observe=observe_copy_statement,
         source="show.definition",
         codec=CopyStatementCodec(),
         check=check_copy_statement,
@@ -107,7 +118,8 @@ class PipeSpec(InSchemaSpec):
         max_length=100_000,
     )
     """A single COPY INTO statement, such as COPY INTO DB.SCHEMA.TABLE FROM @DB.SCHEMA.STAGE. The table, stage and file
-    format must have fully qualified names. Edits to whitespace and comments do not count as a change.
+    format must have fully qualified names. In an existing pipe, other names are resolved against its schema. Edits to
+    whitespace, comments and the case of keywords do not count as a change.
     """
 
 
@@ -173,7 +185,6 @@ PIPE = ObjectKind(
     recreation_cost="its load history and queued notifications are lost, so files may be loaded twice or not at all",
     privileges={"MODIFY LOG EVENT LEVEL": "logEventLevel"},
     queries=(_STATUS,),
-    write_only={"awsSnsTopic": (lambda spec: spec.aws_sns_topic, None)},
     show=ShowOptions(paginated=False, parameters=True),
     status=StatusOptions(outputs={"notificationChannel": column("notification_channel")}),
     adoption=Adoption(check=_check_adoption),

@@ -76,6 +76,7 @@ def suspend_field(object_type: str, resumed_by: tuple[str, ...]) -> Any:
         source="show.state",
         reset=KEEP,
         initial=True,
+        decides="cost",
     )
 
 

@@ -246,6 +246,9 @@ def stream_kind(
             *rules,
         ),
         imports=ImportOptions(
-            adjust=_imported, is_preferred=lambda row: str(row.get("source_type")).upper() == source_types[0].upper()
+            adjust=_imported,
+            # They set only the first offset.
+            not_needed=lambda _values: ("at", "show_initial_rows"),
+            is_preferred=lambda stream: str(stream.row.get("source_type")).upper() == source_types[0].upper(),
         ),
     )

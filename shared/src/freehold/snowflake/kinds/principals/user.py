@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import datetime, timedelta
 from typing import Annotated, Any, Literal
 
@@ -117,6 +117,7 @@ def _public_key(keyword: str) -> Any:
         details=(DESCRIBE_QUERY,),
         secret=True,
         max_length=16_384,
+        decides="login",
     )
 
 
@@ -126,7 +127,11 @@ class UserSpec(RenamableSpec, ObjectSpec):
     name: OwnName = object_name()
     """Name of the user in Snowflake. Case-sensitive. Dots are treated as part of the name."""
     password: SecretKeyReference | None = secret(
-        "PASSWORD", observe=_observe_password, ignored_error=PASSWORD_REUSE_ERROR, details=(DESCRIBE_QUERY,)
+        "PASSWORD",
+        observe=_observe_password,
+        ignored_error=PASSWORD_REUSE_ERROR,
+        details=(DESCRIBE_QUERY,),
+        decides="login",
     )
     """Secret key that contains the password. The password is set again when the value changes or the user has no
     password. Snowflake rejects a password that the user has had recently.
@@ -138,6 +143,7 @@ class UserSpec(RenamableSpec, ObjectSpec):
         codec=LoginNameCodec(),
         min_length=1,
         max_length=255,
+        decides="login",
     )
     """Name used to log in. Case-insensitive and unique among users. Defaults to the user's name."""
     display_name: Text | None = prop("DISPLAY_NAME", show="display_name", codec=Comment(), max_length=255)
@@ -154,7 +160,7 @@ class UserSpec(RenamableSpec, ObjectSpec):
     """Middle name of the user."""
     last_name: Text | None = prop("LAST_NAME", show="last_name", codec=Comment(), max_length=255)
     """Last name of the user."""
-    email: Text | None = prop("EMAIL", show="email", codec=Comment(), max_length=255)
+    email: Text | None = prop("EMAIL", show="email", codec=Comment(), max_length=255, decides="login")
     """Email address. Notifications are sent to it once the user has verified it."""
     must_change_password: bool | None = prop(
         "MUST_CHANGE_PASSWORD", separate_statement=True, reset=Reset(ignored_error=INVALID_FOR_TYPE_ERROR)
@@ -162,11 +168,11 @@ class UserSpec(RenamableSpec, ObjectSpec):
     """Requires a password change at the next login. Applied only when this field changes, because Snowflake clears the
     flag after the password is changed.
     """
-    disabled: bool | None = prop("DISABLED", show="disabled")
+    disabled: bool | None = prop("DISABLED", show="disabled", decides="login")
     """Prevents the user from logging in. Disabling a user aborts their sessions and running queries."""
-    days_to_expiry: int | None = prop("DAYS_TO_EXPIRY", ge=0, le=365_000)
+    days_to_expiry: int | None = prop("DAYS_TO_EXPIRY", ge=0, le=365_000, decides="login")
     """Days until the user expires, counted from when this field is set or changed. 0 means never."""
-    mins_to_unlock: int | None = prop("MINS_TO_UNLOCK", ge=0, le=525_600_000)
+    mins_to_unlock: int | None = prop("MINS_TO_UNLOCK", ge=0, le=525_600_000, decides="login")
     """Minutes until a temporary lock on the user ends, counted from when this field is set or changed."""
     default_warehouse: Annotated[Name, Names("WAREHOUSE", "use", validated=False)] | None = prop(
         "DEFAULT_WAREHOUSE", show="default_warehouse", codec=Identifier()
@@ -222,7 +228,12 @@ class UserSpec(RenamableSpec, ObjectSpec):
     default, the previous key stops working at once.
     """
     type: Literal["PERSON", "SERVICE", "LEGACY_SERVICE"] | None = prop(
-        "TYPE", observe=_observe_type, codec=Choice(quoted=False), separate_statement=True, initial="PERSON"
+        "TYPE",
+        observe=_observe_type,
+        codec=Choice(quoted=False),
+        separate_statement=True,
+        initial="PERSON",
+        decides="login",
     )
     """Type of the user. Defaults to PERSON. Use SERVICE for applications. A SERVICE user has no password."""
     workload_identity: WorkloadIdentity | None = prop(
@@ -230,6 +241,7 @@ class UserSpec(RenamableSpec, ObjectSpec):
         observe=_user_fields.observe_workload_identity,
         codec=WorkloadIdentityCodec(),
         details=(_user_fields.WORKLOAD_IDENTITY_DETAIL,),
+        decides="login",
     )
     """Workload that can log in as this user without a secret. Requires type SERVICE or LEGACY_SERVICE."""
     comment: Text | None = comment()
@@ -323,9 +335,16 @@ _NETWORK_POLICY = Reservation.of_field(
 )
 
 
+def _omitted(observation: Observation) -> Iterator[str]:
+    """daysToExpiry counts from the time at which it is applied, so no value keeps the date."""
+    if observation.row.get("expires_at_time"):
+        yield "days_to_expiry"
+
+
 def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
-    defaults = {"loginName": values["name"].upper(), "displayName": values["name"]}
-    return {key: None for key, default in defaults.items() if values.get(key) == default}
+    """The display name of a new user is its name."""
+    display_name = values.get("displayName", "")
+    return {"displayName": None if display_name == values["name"] else display_name}
 
 
 def _stopped(run: RunState) -> str | None:
@@ -425,5 +444,5 @@ USER = ObjectKind(
         known_parameters_rule("parameters", USER_PARAMETERS),
     ),
     warnings=_warnings,
-    imports=ImportOptions(adjust=_imported, is_system=lambda row: row["name"] == "SNOWFLAKE"),
+    imports=ImportOptions(adjust=_imported, omitted=_omitted, is_system=lambda row: row["name"] == "SNOWFLAKE"),
 )

@@ -8,7 +8,8 @@ from typing import Annotated, TypeVar
 from freehold.api.access import Operation
 from freehold.api.resource import Domain
 from freehold.api.text import Content, Text
-from freehold.snowflake.kinds.replication._linked import FAILOVER, LINK_COLUMNS, is_local, observe_is_primary, promotion
+from freehold.snowflake.kinds.replication._linked import FAILOVER, LINK_COLUMNS, observe_is_primary, promotion
+from freehold.snowflake.kinds.replication.names import is_local
 from freehold.snowflake.model.capabilities import (
     Adoption,
     CreateOptions,

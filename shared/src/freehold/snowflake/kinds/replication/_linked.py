@@ -23,7 +23,7 @@ from freehold.snowflake.kinds.replication.names import (
 from freehold.snowflake.model.capabilities import Failover
 from freehold.snowflake.model.codecs import Boolean, ParsedCodec
 from freehold.snowflake.model.fields import diffed, prop
-from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation, Row, region_without_group
+from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, ClausePosition, ItemDiff, Phase, any_change
 from freehold.snowflake.model.spec import SnowflakeSpec
 
@@ -31,11 +31,6 @@ LINK_COLUMNS = frozenset({
     "region_group", "snowflake_region", "organization_name", "account_name", "account_locator", "primary",
 })  # fmt: skip
 """The columns that locate a replicated object and its primary."""
-
-
-def is_local(row: Row, account: str) -> bool:
-    """Return True if the row describes an object in the account, given as REGION.LOCATOR."""
-    return f"{region_without_group(str(row['snowflake_region']))}.{row['account_locator']}".upper() == account.upper()
 
 
 def observe_is_primary(observation: Observation) -> object:

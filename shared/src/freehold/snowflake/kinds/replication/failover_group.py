@@ -28,12 +28,11 @@ from freehold.snowflake.kinds.replication._linked import (
     as_replica_of,
     diff_accounts,
     edition_check,
-    is_local,
     observe_accounts,
     primary_name,
     promotion,
 )
-from freehold.snowflake.kinds.replication.names import AccountIdentifier, parse_primary
+from freehold.snowflake.kinds.replication.names import AccountIdentifier, is_local, parse_primary
 from freehold.snowflake.model.capabilities import (
     Adoption,
     AlterOptions,
@@ -372,6 +371,12 @@ _PRIMARY_FIELDS = (
 )
 
 
+def _not_needed(values: Mapping[str, Any]) -> Iterator[str]:
+    yield "allowed_external_volumes"
+    if "asReplicaOf" in values:
+        yield "error_integration"
+
+
 def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
     """A secondary group shows the settings of its primary."""
     if "asReplicaOf" not in values:
@@ -447,5 +452,5 @@ FAILOVER_GROUP = ObjectKind(
         only_when(("suspended",), "has(self.asReplicaOf)", "suspended requires asReplicaOf"),
         only_when(_PRIMARY_FIELDS, "!has(self.asReplicaOf)", "asReplicaOf allows only name, suspended and promote"),
     ),
-    imports=ImportOptions(adjust=_imported),
+    imports=ImportOptions(adjust=_imported, not_needed=_not_needed),
 )

@@ -12,7 +12,7 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified, qualified_as_needed, split, split_exact
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Codec
-from freehold.snowflake.model.observation import UNKNOWN
+from freehold.snowflake.model.observation import UNKNOWN, Row, region_without_group
 
 _PRIMARY_NAME_PARTS = 3
 
@@ -68,3 +68,13 @@ class PrimaryCodec(Codec):
 
 def replica_clause(value: str) -> Sql:
     return sql.sql("AS REPLICA OF {name}", name=sql.identifier(*parse_primary(value)))
+
+
+def is_local(row: Row, account: str) -> bool:
+    """Return True if the row describes an object in the account, given as REGION.LOCATOR."""
+    return f"{region_without_group(str(row['snowflake_region']))}.{row['account_locator']}".upper() == account.upper()
+
+
+def is_local_replica(row: Row, account: str) -> bool:
+    """Return True if the row describes a secondary in the account. See `is_local`."""
+    return str(row.get("is_primary")).lower() == "false" and is_local(row, account)

@@ -449,9 +449,7 @@ def _get_ddl(target: Target) -> Sql:
     return sql.sql("SELECT GET_DDL({type}, {name}) AS DDL", type=sql.literal(target.object_type), name=name)
 
 
-DDL = Query(
-    "ddl", _get_ddl, empty_for=lambda row: not parse_optional_flags(row) and row.get("is_external_function") != "Y"
-)
+DDL = Query("ddl", _get_ddl)
 
 
 def imported_arguments(observation: Observation, field_name: str = "arguments") -> dict[str, object]:
@@ -460,6 +458,23 @@ def imported_arguments(observation: Observation, field_name: str = "arguments") 
         for row in DDL.rows(observation):
             return {field_name: declared_arguments(str(row["ddl"])) or None}
     return {}
+
+
+_DDL_CLAUSES = {
+    "IMMUTABLE": ("volatility", "IMMUTABLE"),
+    "STRICT": ("nullInputBehavior", "RETURNS NULL ON NULL INPUT"),
+}
+"""The field and the value for each keyword of GET_DDL that DESCRIBE omits for SQL."""
+
+
+def _imported(fields: Collection[str], observation: Observation, _values: Mapping[str, Any]) -> Mapping[str, object]:
+    values = imported_arguments(observation)
+    for row in DDL.rows(observation):
+        with suppress(lexer.InvalidBody):
+            tokens = lexer.tokenize(str(row["ddl"]).partition("\nAS ")[0])
+            clauses = (_DDL_CLAUSES[tokens.texts[each]] for each in tokens.find_outside_brackets(*_DDL_CLAUSES))
+            values |= {name: value for name, value in clauses if name in fields}
+    return values
 
 
 def adopts_language(language: str) -> Adoption:
@@ -544,5 +559,5 @@ def routine_kind(
         rules=(*IN_SCHEMA_RULES, *language.rules, *rules),
         validate=errors,
         warnings=language.warnings,
-        imports=ImportOptions(adjust=lambda observation, _values: imported_arguments(observation), queries=(DDL,)),
+        imports=ImportOptions(adjust=partial(_imported, fields), queries=(DDL,)),
     )

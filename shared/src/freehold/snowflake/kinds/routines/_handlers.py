@@ -27,7 +27,7 @@ from freehold.snowflake.kinds.routines._common import (
     described_clause,
 )
 from freehold.snowflake.model.codecs import OptionalString, QualifiedName, StringSet
-from freehold.snowflake.model.fields import checked, clause, declare, described, name_in_schema, ref
+from freehold.snowflake.model.fields import checked, declare, described, name_in_schema, ref
 from freehold.snowflake.model.observation import (
     UNKNOWN,
     FieldReader,
@@ -233,6 +233,7 @@ class HandlerSpec(RoutineSpec):
         "IMPORTS",
         "imports",
         codec=handlers.StagedFilesCodec(),
+        observe=handlers.with_qualified_stages(owner_only_property("imports"), "catalog_name"),
         derived=_with_staged_imports,
         check=handlers.parse_staged_file,
         max_length=500,
@@ -286,10 +287,16 @@ class PythonSpec(HandlerSpec):
     """Snowpark package: snowflake-snowpark-python, with or without ==VERSION. Overrides an entry for it in packages.
     A procedure needs one of the two.
     """
-    artifact_repository: Annotated[str, Names("ARTIFACT REPOSITORY", "use", split_exact)] | None = clause(
-        "ARTIFACT_REPOSITORY", codec=QualifiedName(), check=split_in_schema, max_length=1024
+    artifact_repository: Annotated[str, Names("ARTIFACT REPOSITORY", "use", split_exact)] | None = described_clause(
+        "ARTIFACT_REPOSITORY",
+        "artifact_repository",
+        observe=_optional_row("artifact_repository"),
+        restated=True,
+        codec=QualifiedName(),
+        check=split_in_schema,
+        max_length=1024,
     )
-    """Fully qualified name of the repository that provides the packages. Drift is not detected."""
+    """Fully qualified name of the repository that provides the packages. The default depends on the account."""
 
 
 class _JvmSpec(HandlerSpec):
@@ -302,7 +309,7 @@ class _JvmSpec(HandlerSpec):
         "target_path",
         change=Change.RECREATE,
         codec=_StagedFileCodec(),
-        observe=_optional_row("target_path"),
+        observe=handlers.with_qualified_stages(_optional_row("target_path"), "catalog_name"),
         check=handlers.parse_staged_file,
     )
     """Staged JAR file to compile the body to. It must not exist yet, and it stays when the routine is dropped."""

@@ -24,7 +24,7 @@ from freehold.snowflake.kinds.common.security_integrations import (
     irremovable,
     mandatory,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health
+from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health, ImportOptions
 from freehold.snowflake.model.codecs import Choice, Number
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.kind import ObjectKind
@@ -98,6 +98,12 @@ def _type_and_grant(observation: Observation) -> object:
     return f"{_TYPE} with OAUTH_GRANT {describe_property('OAUTH_GRANT')(observation) or 'unset'}"
 
 
+def _likely_grant(observation: Observation) -> str:
+    """Return the flow of an integration without OAUTH_GRANT. Only one of the two has an authorization endpoint."""
+    endpoint = describe_property("OAUTH_AUTHORIZATION_ENDPOINT", missing="")(observation)
+    return "AUTHORIZATION_CODE" if endpoint else "CLIENT_CREDENTIALS"
+
+
 S = TypeVar("S", bound=_APIAuthenticationSpec)
 
 
@@ -116,6 +122,7 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
         ),
         create=CreateOptions(after_name=f"TYPE = {_TYPE} AUTH_TYPE = OAUTH2 OAUTH_GRANT = {grant}"),
         adoption=adopts_only(_type_and_grant, accepted.__contains__, expected, queries=(DESCRIBE,)),
+        imports=ImportOptions(is_preferred=lambda observation: _likely_grant(observation) == grant),
     )
 
 

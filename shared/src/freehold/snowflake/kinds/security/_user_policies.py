@@ -28,7 +28,7 @@ ALL = "ALL"
 
 def setting(keyword: str, **options: Unpack[Options]) -> Any:
     """Declare a property of a policy. DESCRIBE has a row for each one, even if it is unset."""
-    return described(keyword, missing=UNKNOWN, **options)
+    return described(keyword, missing=UNKNOWN, **options | Options(decides="login"))
 
 
 def name_unless_all(text: str) -> tuple[str, ...]:

@@ -168,11 +168,11 @@ class MFAPolicy(Model):
     model_config = ConfigDict(json_schema_extra=with_cel_rules(all_is_alone("allowedMethods")))
 
     enforce_mfa_on_external_authentication: Literal["ALL", "NONE"] | None = prop(
-        "ENFORCE_MFA_ON_EXTERNAL_AUTHENTICATION", codec=Choice(quoted=False), server_default="NONE"
+        "ENFORCE_MFA_ON_EXTERNAL_AUTHENTICATION", codec=Choice(quoted=False), server_default="NONE", decides="login"
     )
     """ALL also requires a second factor after single sign-on. Defaults to NONE."""
     allowed_methods: list[Literal["ALL", "PASSKEY", "TOTP", "OTP", "DUO"]] | None = prop(
-        "ALLOWED_METHODS", codec=BracketedSet(), server_default=(ALL,), min_length=1, max_length=5
+        "ALLOWED_METHODS", codec=BracketedSet(), server_default=(ALL,), min_length=1, max_length=5, decides="login"
     )
     """Allowed second factors. Defaults to [ALL]."""
 
@@ -191,16 +191,18 @@ class PATPolicy(Model):
         )
     )
 
-    default_expiry_in_days: int | None = prop("DEFAULT_EXPIRY_IN_DAYS", server_default=15, ge=1, le=365)
+    default_expiry_in_days: int | None = prop(
+        "DEFAULT_EXPIRY_IN_DAYS", server_default=15, ge=1, le=365, decides="login"
+    )
     """Days for which a new token is valid by default. Defaults to 15."""
-    max_expiry_in_days: int | None = prop("MAX_EXPIRY_IN_DAYS", server_default=365, ge=1, le=365)
+    max_expiry_in_days: int | None = prop("MAX_EXPIRY_IN_DAYS", server_default=365, ge=1, le=365, decides="login")
     """Maximum days for which a token is valid. Tokens with a longer validity stop working. Defaults to 365."""
     require_role_restriction_for_service_users: bool | None = prop(
-        "REQUIRE_ROLE_RESTRICTION_FOR_SERVICE_USERS", server_default=True
+        "REQUIRE_ROLE_RESTRICTION_FOR_SERVICE_USERS", server_default=True, decides="login"
     )
     """If true, the token of a service user must be restricted to a role. Defaults to true."""
     network_policy_evaluation: Evaluation | None = prop(
-        "NETWORK_POLICY_EVALUATION", codec=Choice(quoted=False), server_default="ENFORCED_REQUIRED"
+        "NETWORK_POLICY_EVALUATION", codec=Choice(quoted=False), server_default="ENFORCED_REQUIRED", decides="login"
     )
     """Whether a token requires a network policy, and whether that is enforced. Defaults to ENFORCED_REQUIRED."""
 

@@ -60,7 +60,7 @@ class _BlockedRoles(_Roles):
 
 def roles(keyword: str) -> Any:
     """Declare a list of roles."""
-    return described(keyword, codec=_Roles(), reset=set_to(()), max_length=MAX_ROLES)
+    return described(keyword, codec=_Roles(), reset=set_to(()), max_length=MAX_ROLES, decides="login")
 
 
 def blocked_roles(keyword: str) -> Any:
@@ -75,7 +75,7 @@ def role_refs(resolves_to: str) -> Any:
 
 def flag(keyword: str, *, snowflake_default: bool = False, **options: Unpack[Options]) -> Any:
     """Declare a boolean property that is reset with SET."""
-    return described(keyword, **options | Options(reset=set_to(snowflake_default)))
+    return described(keyword, **options | Options(reset=set_to(snowflake_default), decides="login"))
 
 
 class OptionalPem(PublicKeyCodec):

@@ -42,13 +42,13 @@ class SnowflakeOAuthSpec(IntegrationSpec):
     """Fields of every Snowflake OAuth integration."""
 
     oauth_use_secondary_roles: Literal["IMPLICIT", "NONE"] | None = described(
-        "OAUTH_USE_SECONDARY_ROLES", codec=Choice(quoted=False), reset=set_to("NONE")
+        "OAUTH_USE_SECONDARY_ROLES", codec=Choice(quoted=False), reset=set_to("NONE"), decides="login"
     )
     """IMPLICIT activates the user's default secondary roles in a session. Defaults to NONE."""
     oauth_issue_refresh_tokens: bool | None = _fields.flag("OAUTH_ISSUE_REFRESH_TOKENS", snowflake_default=True)
     """Lets the client exchange a refresh token for a new access token. Defaults to true."""
     oauth_refresh_token_validity: int | None = described(
-        "OAUTH_REFRESH_TOKEN_VALIDITY", reset=Reset(from_spec=_default_validity), ge=1
+        "OAUTH_REFRESH_TOKEN_VALIDITY", reset=Reset(from_spec=_default_validity), ge=1, decides="login"
     )
     """Validity of a refresh token in seconds, within the client's bounds. Defaults to 90 days, or 10 hours for Tableau
     Desktop.

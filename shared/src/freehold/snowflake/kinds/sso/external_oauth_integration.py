@@ -89,7 +89,7 @@ class ExternalOAuthIntegrationSpec(IntegrationSpec):
     audience_list: list[Value] | None = described("EXTERNAL_OAUTH_AUDIENCE_LIST", codec=PrintedList(), max_length=100)
     """Accepted aud claims besides the URL of the account. Only CUSTOM allows more than one."""
     any_role_mode: Literal["DISABLE", "ENABLE", "ENABLE_FOR_PRIVILEGE"] | None = described(
-        "EXTERNAL_OAUTH_ANY_ROLE_MODE", codec=Choice(quoted=False), reset=set_to("DISABLE")
+        "EXTERNAL_OAUTH_ANY_ROLE_MODE", codec=Choice(quoted=False), reset=set_to("DISABLE"), decides="login"
     )
     """Lets a session use roles that its token does not name. ENABLE_FOR_PRIVILEGE requires the privilege USE_ANY_ROLE.
     Defaults to DISABLE.
@@ -99,7 +99,7 @@ class ExternalOAuthIntegrationSpec(IntegrationSpec):
     )
     """Character between the scopes of a token. For CUSTOM only. Defaults to a comma."""
     scope_mapping_attribute: Literal["scp", "scope"] | None = described(
-        "EXTERNAL_OAUTH_SCOPE_MAPPING_ATTRIBUTE", codec=OptionalString(), reset=set_to("scp")
+        "EXTERNAL_OAUTH_SCOPE_MAPPING_ATTRIBUTE", codec=OptionalString(), reset=set_to("scp"), decides="login"
     )
     """Claim that contains the scopes. Defaults to scp."""
     network_policy: NetworkPolicyName | None = irremovable("NETWORK_POLICY", codec=IdentifierLiteral())

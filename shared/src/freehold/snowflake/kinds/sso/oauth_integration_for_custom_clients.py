@@ -6,6 +6,7 @@ See CREATE and ALTER SECURITY INTEGRATION (Snowflake OAuth) in the SQL reference
 from __future__ import annotations
 
 import operator
+from collections.abc import Iterator
 from typing import Any, Literal
 
 from freehold.api.access import Operation
@@ -18,10 +19,10 @@ from freehold.snowflake.kinds.common.security_integrations import SECURITY_INTEG
 from freehold.snowflake.kinds.sso import _fields, _snowflake_oauth
 from freehold.snowflake.kinds.sso._fields import GrantedRole, NetworkPolicyName
 from freehold.snowflake.kinds.sso._snowflake_oauth import OAUTH_PROPERTIES, RedirectUri, SnowflakeOAuthSpec
-from freehold.snowflake.model.capabilities import CreateOptions, Health
+from freehold.snowflake.model.capabilities import CreateOptions, Health, ImportOptions
 from freehold.snowflake.model.codecs import Choice, IdentifierLiteral
 from freehold.snowflake.model.fields import described, ref
-from freehold.snowflake.model.observation import column, describe_property
+from freehold.snowflake.model.observation import Observation, column, describe_property
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 
 
@@ -76,6 +77,12 @@ class OAuthIntegrationForCustomClientsSpec(SnowflakeOAuthSpec):
     """Second public key, for rotation."""
 
 
+def _omitted(observation: Observation) -> Iterator[str]:
+    for keyword in ("OAUTH_CLIENT_RSA_PUBLIC_KEY", "OAUTH_CLIENT_RSA_PUBLIC_KEY_2"):
+        if describe_property(f"{keyword}_FP", missing="")(observation):
+            yield keyword.lower()
+
+
 OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = IntegrationKind(
     spec=OAuthIntegrationForCustomClientsSpec,
     irrelevant={*INTEGRATION_COLUMNS, *OAUTH_PROPERTIES},
@@ -111,4 +118,5 @@ OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = IntegrationKind(
         ),
     ),
     warnings=_snowflake_oauth.warnings,
+    imports=ImportOptions(omitted=_omitted),
 )

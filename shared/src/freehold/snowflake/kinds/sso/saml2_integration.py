@@ -79,7 +79,7 @@ class SAML2IntegrationSpec(IntegrationSpec):
         "SAML2_POST_LOGOUT_REDIRECT_URL", alias="postLogoutRedirectURL", codec=OptionalString()
     )
     """URL to which users are redirected after they log out."""
-    force_authn: bool | None = described("SAML2_FORCE_AUTHN")
+    force_authn: bool | None = described("SAML2_FORCE_AUTHN", decides="login")
     """Makes users authenticate again even if they have a session at the identity provider. Defaults to false."""
     snowflake_issuer_url: Url | None = irremovable("SAML2_SNOWFLAKE_ISSUER_URL", alias="snowflakeIssuerURL")
     """Entity ID of Snowflake, which must be a URL of the account. By default, Snowflake chooses one."""

@@ -48,7 +48,7 @@ class SCIMIntegrationSpec(IntegrationSpec):
     """Network policy for SCIM requests. It overrides that of the account. Case-sensitive."""
     network_policy_ref: Reference | None = ref("NetworkPolicy", resolves_to="network_policy")
     """Reference to a NetworkPolicy resource. Alternative to networkPolicy."""
-    sync_password: bool | None = described("SYNC_PASSWORD")
+    sync_password: bool | None = described("SYNC_PASSWORD", decides="login")
     """Lets the identity provider set the passwords of users. Not for AZURE. Defaults to false."""
     comment: Text | None = comment(reset=set_to(""))
     """Comment on the integration."""

@@ -229,6 +229,23 @@ def observe_constraints(observation: Observation) -> object:
     return tuple(sorted(keys, key=str))
 
 
+_KEY_DEFAULTS = {
+    "rely": "false",
+    "comment": "",
+    "update_rule": "no action",
+    "delete_rule": "no action",
+    "deferrability": "not deferrable",
+}
+
+
+def key_properties(observation: Observation) -> Iterator[str]:
+    """Yield the properties that a key of the table has, and that only a TableConstraint can declare."""
+    for row in (each for query in KEY_QUERIES.values() for each in query.rows(observation)):
+        for name, default in _KEY_DEFAULTS.items():
+            if str(row.get(name) or default).lower() != default:
+                yield f"constraints.{name}"
+
+
 def _parse_keys(type_: str, rows: Iterable[Row]) -> Iterator[CanonicalConstraint]:
     for name, key_rows in _group_by_name(rows, "constraint_name").items():
         yield CanonicalConstraint(name, type_, tuple(str(row["column_name"]) for row in key_rows))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Annotated, Any, Unpack
 
 from pydantic import Field
@@ -12,7 +12,7 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import CanonicalSql, Codec
 from freehold.snowflake.model.fields import Options, custom
-from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql import lexer
 
@@ -60,3 +60,9 @@ def clustering_key(**options: Unpack[Options]) -> Any:
         "max_length": 50,
     }
     return custom(alter=alter_clustering, **(defaults | options))
+
+
+def suspended_reclustering(observation: Observation) -> Iterator[str]:
+    """Yield the name of the column that shows a suspended reclustering, for `ImportOptions.omitted`."""
+    if observation.row.get("cluster_by") and observation.row.get("automatic_clustering") == "OFF":
+        yield "automatic_clustering"

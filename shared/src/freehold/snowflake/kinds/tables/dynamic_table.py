@@ -9,7 +9,6 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from itertools import pairwise
 from typing import Annotated, Any, Literal
 
 import orjson
@@ -18,7 +17,6 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, at_most_one, exactly_one
 from freehold.api.text import Names, SqlText, Text
 from freehold.base import sql
-from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds import harms
 from freehold.snowflake.kinds.common import column_policies
@@ -26,7 +24,7 @@ from freehold.snowflake.kinds.common.column_policies import RowAccessPolicyUse, 
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, LogLevel, default_collation
 from freehold.snowflake.kinds.tables import _view_columns, column_diff, special_tables, table_columns
 from freehold.snowflake.kinds.tables._view_columns import ViewColumn
-from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key
+from freehold.snowflake.kinds.tables.clustering import ClusteringKey, clustering_key, suspended_reclustering
 from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, ObservedColumn
 from freehold.snowflake.model import composite_fields
 from freehold.snowflake.model.capabilities import (
@@ -139,6 +137,10 @@ class _ColumnsCodec(_view_columns.ViewColumnsCodec):
             else replace(each, unreported=frozenset({"type"}))
             for each, declared in zip(super().canonical(value), value, strict=True)
         )
+
+    def spec_value(self, observed: Sequence[ObservedColumn], /) -> object:
+        # Snowflake rewrites the header of the statement, so nothing shows whether it declared the names and types.
+        return [{"name": each.name, "type": each.type.short, **each.comment_and_policies} for each in observed]
 
 
 @dataclass(frozen=True)
@@ -332,34 +334,12 @@ def _stopped(run: RunState) -> str | None:
     )
 
 
-def _selected_name(item: Sequence[str]) -> str | None:
-    """Return the name of an item of a select list, or None unless it is a column or has an alias after AS."""
-    is_column = len(item) % 2 == 1 and all(each == "." for each in item[1::2]) and item[-1] != "*"
-    return unquote(item[-1]) if is_column or "AS" in item[-2:-1] else None
-
-
-def _selected_names(query: str) -> list[str | None]:
-    """Return the column names of a query as far as its text shows them."""
-    try:
-        tokens = lexer.tokenize(query)
-    except lexer.InvalidBody:
-        return []
-    start = next(tokens.find_outside_brackets("SELECT"), len(tokens.texts))
-    start += tokens.at(start + 1) in ("ALL", "DISTINCT")
-    end = next(tokens.find_outside_brackets("FROM"), start)
-    commas = (each for each in tokens.find_outside_brackets(",") if start < each < end)
-    return [_selected_name(tokens.texts[left + 1 : right]) for left, right in pairwise((start, *commas, end))]
-
-
-def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+def _imported(observation: Observation, _values: Mapping[str, Any]) -> Mapping[str, object]:
     mode = {"refreshMode": None} if _has_automatic_mode(observation) else {}
     if str(_read_state(_IMPORTED_STATE.rows(observation)).get("reason_code")).endswith("DUE_TO_ERRORS"):
         # Declaring the suspension would hide the failure.
         mode["suspended"] = None
-    # Snowflake rewrites the header of the statement, so only the query can show that a column list is redundant.
-    if [each["name"] for each in values.get("columns", ())] != _selected_names(values.get("query", "")):
-        return mode
-    return {**_view_columns.imported_columns(observation, values), **mode}
+    return mode
 
 
 def _adoption_blocker(observation: Observation) -> str | None:
@@ -425,5 +405,5 @@ DYNAMIC_TABLE = ObjectKind(
         ),
     ),
     validate=lambda spec: column_policies.masking_errors(spec.columns or ()),
-    imports=ImportOptions(adjust=_imported, queries=(_IMPORTED_STATE,)),
+    imports=ImportOptions(adjust=_imported, omitted=suspended_reclustering, queries=(_IMPORTED_STATE,)),
 )

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Literal
+from collections.abc import Mapping, Sequence
+from typing import Any, Literal
 
 from freehold.api.resource import Domain, Rule
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import Health, ObjectType, ShowOptions, StatusOptions
+from freehold.snowflake.model.capabilities import Health, ImportOptions, ObjectType, ShowOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice
 from freehold.snowflake.model.fields import comment, custom, prop
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.observation import column
+from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.property import KEEP, Target, any_change, set_to
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
@@ -47,6 +47,12 @@ class SequenceSpec(RenamableSpec, InSchemaSpec):
     """Comment on the sequence."""
 
 
+def _imported(observation: Observation, _values: Mapping[str, Any]) -> Mapping[str, object]:
+    """Start a sequence that is created again at the next value. Its original start is not returned."""
+    start = int(str(observation.row["next_value"]))
+    return {} if start == 1 else {"start": start}
+
+
 SEQUENCE = ObjectKind(
     spec=SequenceSpec,
     domain=Domain.SCHEMA,
@@ -64,4 +70,5 @@ SEQUENCE = ObjectKind(
         *IN_SCHEMA_RULES,
         Rule("!has(self.increment) || self.increment != 0", "increment must not be 0", "increment"),
     ),
+    imports=ImportOptions(adjust=_imported, not_needed=lambda _values: ("start",)),
 )

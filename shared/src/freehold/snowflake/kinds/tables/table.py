@@ -24,7 +24,12 @@ from freehold.snowflake.kinds.common.column_policies import (
 from freehold.snowflake.kinds.common.inherited_parameters import TRANSIENT_RETENTION, default_collation
 from freehold.snowflake.kinds.tables import _constraints, _search_optimization, column_diff, table_columns
 from freehold.snowflake.kinds.tables._constraints import Constraint
-from freehold.snowflake.kinds.tables.clustering import ClusteringKey, alter_clustering, clustering_key
+from freehold.snowflake.kinds.tables.clustering import (
+    ClusteringKey,
+    alter_clustering,
+    clustering_key,
+    suspended_reclustering,
+)
 from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS, TableColumn
 from freehold.snowflake.model.capabilities import (
     Adoption,
@@ -33,6 +38,7 @@ from freehold.snowflake.model.capabilities import (
     DropBlocker,
     DropOptions,
     Health,
+    ImportOptions,
     ObjectType,
     OutgoingReferences,
     Query,
@@ -243,6 +249,11 @@ def _is_from_another_table(row: Row) -> bool:
     return any(row[f"pk_{part}_name"] != row[f"fk_{part}_name"] for part in parts)
 
 
+def _omitted(observation: Observation) -> Iterator[str]:
+    yield from _constraints.key_properties(observation)
+    yield from suspended_reclustering(observation)
+
+
 TABLE = ObjectKind(
     spec=TableSpec,
     irrelevant={*DESCRIBED_COLUMNS, *_SPECIAL_TABLE_FLAGS, "retention_time", "search_optimization"},
@@ -298,4 +309,5 @@ TABLE = ObjectKind(
     ),
     validate=_validate,
     warnings=_warnings,
+    imports=ImportOptions(omitted=_omitted),
 )

@@ -46,7 +46,7 @@
 - case: whitespace and comments are not drift
   spec: *sns
   tracked: [copyStatement, autoIngest]
-  show: {definition: "COPY INTO DB.SC.T -- c\r\n  FROM @DB.SC.S;", notification_channel: 'arn:aws:sqs:us-west-2:1:q'}
+  show: {definition: "COPY INTO DB.SC.T -- c\r\n  FROM @DB.SC.S;", notification_channel: 'arn:aws:sns:us-west-2:123456789012:a'}
   update: []
 
 - case: drift of immutable fields

@@ -4,7 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.snowflake.kinds.loading._copy_statement import CopyStatementCodec, check_copy_statement
+from freehold.snowflake.kinds.loading._copy_statement import (
+    CopyStatementCodec,
+    check_copy_statement,
+    observe_copy_statement,
+)
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.sql.lexer import InvalidBody
 
 
@@ -46,6 +51,40 @@ def test_pipe_accepts_statement(text: str) -> None:
 def test_pipe_rejects_statement(text: str, message: str) -> None:
     with pytest.raises(InvalidBody, match=message):
         check_copy_statement(text)
+
+
+@pytest.mark.parametrize(
+    ("held", "observed"),
+    [
+        ("t from @st/In", 'D."s".t from @D."s".st/In'),
+        (
+            "X.T FROM @%T FILE_FORMAT = (FORMAT_NAME = 'X.F')",
+            "D.X.T FROM @D.\"s\".%T FILE_FORMAT = (FORMAT_NAME = 'D.X.F')",
+        ),
+        ("E..T FROM '@X.ST/a b' FILE_FORMAT = X.F", "E.PUBLIC.T FROM '@D.X.ST/a b' FILE_FORMAT = D.X.F"),
+        (
+            "A.B.T FROM (SELECT $1 FROM @A.B.S (FILE_FORMAT => X.F))",
+            "A.B.T FROM (SELECT $1 FROM @A.B.S (FILE_FORMAT => D.X.F))",
+        ),
+    ],
+)
+def test_names_of_an_existing_pipe_are_resolved_against_its_schema(held: str, observed: str) -> None:
+    row = {"definition": f"COPY INTO {held}", "database_name": "D", "schema_name": "s"}
+    assert observe_copy_statement(Observation(row)) == f"COPY INTO {observed}"
+    check_copy_statement(f"COPY INTO {observed}")
+
+
+@pytest.mark.parametrize(
+    ("part", "matters"),
+    [
+        *((each, False) for each in ("copy into", "d.s.t", "varchar", "@d.s.st", "pattern")),
+        *((each, True) for each in ("key", "inner", "item", "path", "file", "csv", "regex")),
+    ],
+)
+def test_case_matters_only_in_paths_keys_and_strings(part: str, matters: bool) -> None:
+    text = "copy into d.s.t from (select $1:key.inner[0].item::varchar from @d.s.st/path/file.csv) pattern = 'regex'"
+    canonical = CopyStatementCodec().canonical
+    assert (canonical(text) != canonical(text.replace(part, part.upper()))) is matters
 
 
 @pytest.mark.slow

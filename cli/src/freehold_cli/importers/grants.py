@@ -44,6 +44,9 @@ def why_left_alone(held: HeldGrant, excluded: Mapping[Principal, str], provision
         return "grant on a system object"
     if held.granted_role and held.grantee.type == "USER" and held.grantor in provisioners:
         return "role granted by SCIM"
+    if (role := held.granted_role) and role in excluded and held.grantee == Principal.role(("ACCOUNTADMIN",)):
+        # The installation makes this grant.
+        return excluded[role]
     return excluded.get(held.grantee, "")
 
 

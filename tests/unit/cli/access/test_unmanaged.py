@@ -119,3 +119,9 @@ def test_cut_listing_makes_the_report_incomplete(monkeypatch: pytest.MonkeyPatch
 def test_option_that_would_be_ignored_is_rejected(options: tuple[str, ...]) -> None:
     result = run_cli(granted_account(), "import", *options)
     assert (result.exit_code, result.stdout) == (2, "")
+
+
+def test_own_role_is_listed_for_its_members_except_accountadmin() -> None:
+    estate = granted_account("GRANT ROLE R TO ROLE ACCOUNTADMIN", "GRANT ROLE R TO USER JOE")
+    rows = map(str.split, run_cli(estate, "import", "--unmanaged", provider_role="R").stdout.splitlines())
+    assert [each[:2] for each in rows if each[-3:] == ["USAGE", "ROLE", "R"]] == [["USER", "JOE"]]

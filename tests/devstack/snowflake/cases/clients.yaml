@@ -85,3 +85,23 @@ INSERT and MERGE check privileges:
   - {sql: MERGE INTO s USING t ON s.a = t.a WHEN MATCHED THEN UPDATE SET a = 1, error: '003001'}
   - {sql: MERGE INTO s USING s n ON s.a = n.a WHEN MATCHED THEN DELETE, error: '003001'}
   - {sql: MERGE INTO s USING s n ON s.a = n.a WHEN NOT MATCHED THEN INSERT VALUES (1), error: '003001'}
+
+# seen: the statements of dbt-snowflake 1.11 for the configuration `grants`
+grant on a table or view without its type:
+  - CREATE DATABASE d
+  - CREATE TRANSIENT TABLE t AS (SELECT 1::NUMBER AS a)
+  - CREATE VIEW v AS (SELECT a FROM t)
+  - GRANT SELECT ON d.public.t TO r2
+  - GRANT SELECT ON "D".public.v TO r2
+  - {sql: SHOW GRANTS ON d.public.v, rows: [{privilege: OWNERSHIP}, {privilege: SELECT, granted_on: VIEW, grantee_name: R2}]}
+  - REVOKE SELECT ON d.public.v FROM r2
+  - {sql: SHOW GRANTS ON d.public.v, rows: [{privilege: OWNERSHIP}]}
+  - {sql: GRANT SELECT ON d.public.nope TO r2, error: '002003'}
+
+# seen: the statements of dbt-snowflake 1.11 for an incremental model
+temporary view of a permanent table:
+  - CREATE DATABASE d
+  - CREATE TABLE t (a INT)
+  - CREATE OR REPLACE TEMPORARY VIEW v AS (SELECT a FROM t)
+  - {sql: DESCRIBE TABLE v, rows: [{name: A}]}
+  - {sql: DROP VIEW IF EXISTS v CASCADE, status: V successfully dropped.}

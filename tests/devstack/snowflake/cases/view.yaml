@@ -210,7 +210,6 @@ a view does not change with its sources:
   - {sql: DROP VIEW x, status: X successfully dropped.}
   - {sql: DROP VIEW IF EXISTS x, status: Drop statement executed successfully (X already dropped).}
   - {sql: DROP VIEW x, error: '002003', sqlstate: 42S02, text: View 'D.PUBLIC.X'}
-  - {sql: DROP VIEW w CASCADE, error: '001003', text: unexpected 'CASCADE'}
   - {sql: UNDROP VIEW x, error: '001003', text: unexpected 'VIEW'}
   - {sql: DROP TABLE w, error: '999999', text: "of type 'VIEW', not specified type 'TABLE'"}
 

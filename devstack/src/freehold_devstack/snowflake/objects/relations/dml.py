@@ -36,9 +36,9 @@ class RowChange:
         """Raise 003001 without a privilege, 000904 for an unknown column, or 002020 for too few or many values."""
         context.require(self.privilege, table)
         existing = [column.name for column in columns_of(table)]
-        for name in self.columns:
-            if name not in existing:
-                raise errors.invalid_identifier(format_identifier(name))
+        for written in self.columns:
+            if written not in existing:
+                raise errors.invalid_identifier(format_identifier(written))
         current = context.current("SCHEMA")
         schema = context.catalog.path(current) if current else ()
         relations = {}

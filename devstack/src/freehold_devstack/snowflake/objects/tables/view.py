@@ -295,13 +295,19 @@ def _describe(context: Context, view: CatalogObject) -> ResultSet:
     return describe_columns(context, declared)
 
 
+def _find_source(context: Context, path: Name, namespace: str) -> CatalogObject | None:
+    obj: CatalogObject | None = context.catalog.account
+    for each, part in zip(("DATABASE", "SCHEMA", namespace), path, strict=True):
+        obj = None if obj is None else context.catalog.find(each, part, obj.id)
+    return obj
+
+
 def view_sources(context: Context, view: CatalogObject) -> dict[Name, CatalogObject]:
     """Return the tables and views that a view reads, regardless of the session's privileges."""
     sources = {}
     for path in _source_paths(view, _container(context, view)):
-        obj: CatalogObject | None = context.catalog.account
-        for namespace, part in zip(("DATABASE", "SCHEMA", view.namespace), path, strict=True):
-            obj = None if obj is None else context.catalog.find(namespace, part, obj.id)
+        # A temporary view is in its session's namespace, and reads both temporary and permanent relations.
+        obj = _find_source(context, path, view.namespace) or _find_source(context, path, TYPE.catalog_namespace)
         if obj is None:
             raise context.missing("OBJECT", format_name(path))
         sources[path] = obj
@@ -374,6 +380,7 @@ TYPE = ObjectType(
     describe=_describe,
     table_parameters=data_metrics.parameter_rows,
     relation=True,
+    cascades=True,  # not documented, but dbt sends it
     or_alter=True,
     copies_grants=True,
     lifecycle=LifecycleHooks(

@@ -8,7 +8,6 @@ from freehold_devstack.snowflake.catalog.model import Context, ObjectType, State
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import KeywordTable, Name, Parser, format_name
-from freehold_devstack.snowflake.sql.tokens import TokenKind
 from freehold_devstack.snowflake.statements.ddl import (
     UNSUPPORTED_KINDS,
     ObjectTarget,
@@ -150,9 +149,13 @@ def parse_securable(parser: Parser, types: TypeRegistry, *, in_account: bool = F
         return AllObjects(*_parse_bulk(parser, types, in_account=in_account))
     if parser.accept("FUTURE"):
         return FutureObjects(*_parse_bulk(parser, types))
-    if parser.token.kind is TokenKind.WORD and not at_kind(parser, types):
-        raise errors.unnumbered(f"Object type or Class '{parser.token.value}' does not exist or not authorized.")
-    return ObjectSecurable(parse_target(parser, parse_type(parser, types), types))
+    if at_kind(parser, types):
+        return ObjectSecurable(parse_target(parser, parse_type(parser, types), types))
+    # A name without a type is a table or view. This is not documented, but dbt relies on it.
+    target = parse_target(parser, types["TABLE"], types)
+    if not (parser.at("TO") or parser.at("FROM")):
+        raise errors.unnumbered(f"Object type or Class '{target}' does not exist or not authorized.")
+    return ObjectSecurable(target)
 
 
 def at_kind(parser: Parser, types: TypeRegistry) -> bool:

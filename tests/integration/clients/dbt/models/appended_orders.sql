@@ -1,0 +1,2 @@
+{{ config(materialized='incremental') }}
+select id, placed_on from {{ ref('orders') }}

@@ -16,7 +16,7 @@ from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build import conda
 from tests.harness.doc_examples import code_blocks, fenced_blocks
 from tests.harness.paths import DOCS
-from tests.harness.tenants.seed import EXISTING_ACCOUNT, PASSWORD
+from tests.harness.tenants.seed import EXISTING_ACCOUNT
 from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
 from tests.harness.terraform import RESOURCES, run_import
 
@@ -72,50 +72,47 @@ def run_take_over(tenant: Tenant, folder: Path, wrapper: str, blocks: Sequence[t
     wait_until(lambda: any(others in note for _, note in tenant.events("jane")), DEADLINE, "the Event")
 
 
-def test_install_and_quick_start_work_from_key_pair_step(empty_tenant: Tenant, name: str, tmp_path: Path) -> None:
-    emulator, since, printed = empty_tenant.emulator, empty_tenant.emulator.sequence, ""
+def run_install_and_quick_start(tenant: Tenant, folder: Path) -> None:
+    """Run both pages from the step that creates the key pair, in the account that is imported afterwards."""
+    emulator, since, printed = tenant.emulator, tenant.emulator.sequence, ""
+    sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
     local = {"host": emulator.host, "port": emulator.port, "caBundle": emulator.ca, "rateLimit": HIGH_RATE_LIMIT}
     substitutions = {
-        # A registry would apply to all tests of the account. tests/integration/registry has its own.
+        # Only a platform namespace may declare a registry. tests/integration/registry has its own.
         "  registry: ": "  # registry: ",
-        "FREEHOLD": name,
         "kubectl create namespace data": "",
-        "-n data": f"-n {empty_tenant.namespace}",
+        "-n data": f"-n {tenant.namespace}",
         "freehold-system:": "freehold:",
-        "MYORG-MYACCOUNT": "FREEHOLD-DEVSTACK" + "".join(f"\n  {key}: {json.dumps(local[key])}" for key in local),
+        "MYORG-MYACCOUNT": f"FREEHOLD-{EXISTING_ACCOUNT}"
+        + "".join(f"\n  {key}: {json.dumps(local[key])}" for key in local),
     }
     _images, _chart, *steps = fenced_blocks(DOCS / "install.md")
     for language, block in (*steps, *fenced_blocks(DOCS / "quickstart.md")):
         text = re.sub("|".join(substitutions), lambda match: substitutions[match[0]], block)
         if text.startswith("devstack sql"):  # with a real account, the reader runs this in a worksheet
-            emulator.sql(shlex.split(text)[-1])
+            sql(shlex.split(text)[-1])
         elif "name: second" in text:  # no webhook runs here; the demo test covers the denial
             continue
         elif language == "sh":
-            printed = shell(empty_tenant, tmp_path, text)
+            printed = shell(tenant, folder, text)
         elif language == "sql":
             for statement in text.replace("YOUR_KEY", printed).splitlines():
-                emulator.sql(statement.removesuffix(";"))
+                sql(statement.removesuffix(";"))
     assert emulator.statements('"QUICKSTART"."SHOP"."ORDERS" ADD COLUMN', since=since, outcome="ok")
-    wait_until(lambda: "DriftCorrected" in dict(empty_tenant.events("quickstart")), DEADLINE, "the drift Event")
-    assert not emulator.exists("DATABASE", "QUICKSTART")
+    wait_until(lambda: "DriftCorrected" in dict(tenant.events("quickstart")), DEADLINE, "the drift Event")
+    assert not sql("SHOW DATABASES LIKE 'QUICKSTART'")
+    for each in ("DATABASE", "ROLE"):
+        sql(f"DROP {each} FREEHOLD_REGISTRY")
 
 
-def test_existing_account_is_imported_adopted_and_released_without_changes(
-    empty_tenant: Tenant, tmp_path: Path
-) -> None:
+def test_install_quick_start_and_import_work_in_sequence(empty_tenant: Tenant, tmp_path: Path) -> None:
     emulator, namespace = empty_tenant.emulator, empty_tenant.namespace
     sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
-    (installation,) = code_blocks(DOCS / "install.md", "sql")
-    for statement in installation.replace("TYPE = SERVICE", "").splitlines():
-        if "REGISTRY" not in statement:
-            sql(statement.replace("RSA_PUBLIC_KEY = 'YOUR_KEY'", f"PASSWORD = '{PASSWORD}'").removesuffix(";"))
+    run_install_and_quick_start(empty_tenant, tmp_path)
     (examples,) = (each for each in code_blocks(DOCS / "demo.md", "sh") if "CREATE ROLE ANALYST" in each)
     for role, statements in re.findall(r"--role (\w+) - <<EOF\n(.*?)^EOF", examples, re.MULTILINE | re.DOTALL):
         for statement in statements.splitlines():
             sql(statement.removesuffix(";"), role)
-    empty_tenant.setup_provider("FREEHOLD", PASSWORD, account=f"FREEHOLD-{EXISTING_ACCOUNT}", role="FREEHOLD")
-    empty_tenant.wait_ready("providerconfig", "default")
 
     hosts = f"--allowed-hosts={emulator.host}:{emulator.port}"
     wrapper = f'freehold() {{ command freehold "$@" {hosts} || [ "$1 $?" = "plan 2" ]; }}\n'
@@ -125,8 +122,10 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
     for language, block in blocks[:last_step]:
         text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {namespace}", block)
         if language == "sql":
-            for statement in text.splitlines():
-                sql(statement.removesuffix(";"))
+            script = [each for each in printed.pop().splitlines() if not each.startswith("--")]
+            assert [each.partition(" --")[0] for each in script] == text.splitlines()
+            for statement in script:
+                sql(statement)
             since = emulator.sequence
         elif language == "yaml":
             assert list(yaml.safe_load_all(printed[-1])) == list(yaml.safe_load_all(text))
@@ -144,6 +143,10 @@ def test_existing_account_is_imported_adopted_and_released_without_changes(
     # The reader has backed out, and returns with step 5.
     apply = next(each for each in blocks if each[1].startswith("kubectl apply"))
     run_take_over(empty_tenant, tmp_path, wrapper, [apply, *blocks[last_step:]])
+
+    # No step has taken Freehold's own objects from ACCOUNTADMIN.
+    sql("CREATE DATABASE OWN", "FREEHOLD")
+    sql("ALTER DATABASE OWN SET COMMENT = 'Changed by hand'", "ACCOUNTADMIN")
 
 
 def test_terraform_state_is_adopted_and_released_without_changes(tenant: Tenant, tmp_path: Path) -> None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import AsyncIterator
 from typing import Any
 
 import pytest
 
 from freehold.snowflake.kinds.registry import KINDS
-from freehold_cli.doctor.privileges import evaluate_role
+from freehold_cli.doctor.privileges import evaluate_role, evaluate_roles
 
 TASK = {"databaseName": "D", "schemaName": "S", "sqlStatement": "SELECT 1", "schedule": "5 MINUTES"}
 HELD = {"RESOLVE ALL", "CREATE DATABASE", "CREATE SHARE", "IMPORT SHARE", "EXECUTE TASK"}
@@ -43,3 +44,13 @@ def test_resolve_all_is_not_advised_for_the_role_of_a_tenant(is_shared: bool, re
     findings = list(evaluate_role("p", "R", (), [], {}, is_shared=is_shared))
     assert [each.remedy for each in findings if each.remedy] == remedies
     assert "NotVisible" in findings[0].message
+
+
+@pytest.mark.parametrize(("seeing", "remedies"), [("R", []), ("OWNER", ['GRANT RESOLVE ALL ON ACCOUNT TO ROLE "R"'])])
+async def test_role_of_the_provider_config_proves_absence_for_a_use_role(seeing: str, remedies: list[str]) -> None:
+    async def privileges(role: str) -> AsyncIterator[str]:
+        if role == seeing:
+            yield "RESOLVE ALL"
+
+    findings = evaluate_roles("p", privileges, [], {"R": {}, "OWNER": {}})
+    assert [each.remedy async for each in findings if each.remedy] == remedies

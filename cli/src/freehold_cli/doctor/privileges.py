@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial
 
 from freehold.api.annotations import EMULATOR_LABEL
@@ -59,20 +59,34 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
             try:
                 verified = Provider.from_object(config)
                 settings = await logins.resolve(verified)
-                visibility = frozenset[str]()
-                for role, used in (await _specs_by_role(installation, kinds, config, verified.role or "")).items():
-                    held = {each async for each in snowflake.account_privileges(settings, tag, role)}
-                    if role == (verified.role or ""):
-                        # This role comes first, and proves absence for the others.
-                        visibility = FULL_VISIBILITY_PRIVILEGES & held
-                    for finding in evaluate_role(name, role, held | visibility, kinds, used, is_shared=is_shared):
-                        yield finding
+                used = await _specs_by_role(installation, kinds, config, verified.role or "")
+                privileges = partial(snowflake.account_privileges, settings, tag)
+                async for finding in evaluate_roles(name, privileges, kinds, used, is_shared=is_shared):
+                    yield finding
                 query, owned = partial(snowflake.query, settings, tag=tag), _owned_roles(claims, config)
                 async for finding in check_tenant_roles(query, sharings[name], list(sharings.values()), owned):
                     yield finding
             except (ConfigurationError, SnowflakeError) as error:
                 remedy = f"to log in as yourself, set {USER_VARIABLE} and a credential, and add --provider {name}"
                 yield Finding(FindingStatus.UNKNOWN, f"{name}: not checked from this machine: {error}", remedy)
+
+
+async def evaluate_roles(
+    provider: str,
+    privileges: Callable[[str], AsyncIterator[str]],
+    kinds: Collection[Kind],
+    used: Mapping[str, Mapping[str, list[SnowflakeSpec]]],
+    *,
+    is_shared: bool = False,
+) -> Findings:
+    """Run `evaluate_role` for each role in `used`. The first is the ProviderConfig's, which proves absence for all."""
+    visibility = None
+    for role, specs in used.items():
+        held = {each async for each in privileges(role)}
+        if visibility is None:
+            visibility = set() if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held) else {"RESOLVE ALL"}
+        for finding in evaluate_role(provider, role, held | visibility, kinds, specs, is_shared=is_shared):
+            yield finding
 
 
 def evaluate_role(

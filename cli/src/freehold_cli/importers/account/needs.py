@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from freehold.snowflake.access.held import OWNERSHIP, Principal
-from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.access.held import Principal
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation

@@ -8,8 +8,8 @@ from functools import partial
 from typing import Any, TypeVar
 
 from freehold.base.concurrency import run_concurrently
-from freehold.snowflake.access.held import OWNERSHIP, PUBLIC, HeldGrant, Principal
-from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.access.held import PUBLIC, HeldGrant, Principal
+from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.reader import AccountReader
 

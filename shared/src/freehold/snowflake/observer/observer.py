@@ -266,7 +266,7 @@ class Observer:
         if binding := self.target.binding:
             # A role that sees all objects need not see their policies and tags, so one of the objects must be gone.
             for object_type, name in binding.names:
-                if await self.is_absent_for_provider(Grant("", object_type, name.parts, name.arguments)):
+                if await self.is_absent_for_provider(Grant("", object_type, name.parts, arguments=name.arguments)):
                     return True
             return False
         provider = await self.as_provider()

@@ -28,7 +28,7 @@ from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinish
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
-from freehold.snowflake.planner.grants.decision import Decision, absent_securable, remaining_record
+from freehold.snowflake.planner.grants.decision import Decision, absent_securables, remaining_record
 from freehold.snowflake.planner.grants.rule import GrantRule, is_withdrawn
 from freehold.snowflake.planner.state import InSync, format_resolve_all_grant
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -317,9 +317,12 @@ class ResourcePlan:
         trace = decision.selection.trace
         is_explained = trace.renamed or any(each.instance in account.restorable for each in trace.missing)
         # SHOW GRANTS TO omits the grants on invisible objects ("SHOW GRANTS", usage notes, in the Snowflake manual).
-        absent = absent_securable(rule, account)
-        if is_explained or not absent or await client.is_absent_for_provider(absent) or await client.can_see_all():
+        absent = list(absent_securables(rule, account))
+        if is_explained or not absent or await client.can_see_all():
             return None
+        for securable in absent:
+            if await client.is_absent_for_provider(securable):
+                return None
         message = (
             f"role {client.role} cannot see the grantee or the object of {rule}, so Freehold cannot confirm that the "
             f"grant is gone. Grant the role a privilege on them, or run {format_resolve_all_grant(client.role)}"

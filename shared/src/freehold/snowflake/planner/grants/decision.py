@@ -314,16 +314,21 @@ def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof
     return decision
 
 
-def absent_securable(rule: GrantRule, account: Account) -> Grant | None:
-    """Return the grantee, object or container of a rule that is absent or invisible, or None. It has no privilege."""
+def absent_securables(rule: GrantRule, account: Account) -> Iterator[Grant]:
+    """Yield the grantee and the object or container of a rule, each if it may be absent. They have no privilege."""
+    if () in account.grants_of(rule.grantee).unreadable:
+        yield Grant("", rule.grantee.type, rule.grantee.parts)
+    if absent := _absent_object(rule, account):
+        yield absent
+
+
+def _absent_object(rule: GrantRule, account: Account) -> Grant | None:
     listed, name = account.grants_of(rule.grantee), rule.prefix
-    if () in listed.unreadable:
-        return Grant("", rule.grantee.type, rule.grantee.parts)
     if not name:
         return None
     if not any(each.is_pattern or each.on_container for each in rule.selectors):
         first = max(rule.selectors, key=lambda each: len(each.prefix))
-        return None if listed.is_readable(name) else Grant("", first.type, name, first.arguments)
+        return None if listed.is_readable(name) else Grant("", first.type, name, arguments=first.arguments)
     listing = account.objects.listing_of(container_type := CONTAINER_TYPES[len(name)], name)
     if not listing.complete or Name(name) in listing or listed.within(name):
         return None
@@ -331,8 +336,8 @@ def absent_securable(rule: GrantRule, account: Account) -> Grant | None:
 
 
 def find_absent(rule: GrantRule, account: Account) -> str:
-    """Return the `absent_securable` in words, or an empty string."""
-    absent = absent_securable(rule, account)
+    """Return the first of the `absent_securables` in words, or an empty string."""
+    absent = next(absent_securables(rule, account), None)
     return f"{absent.type.lower()} {Name(absent.parts)}" if absent else ""
 
 

@@ -79,3 +79,19 @@ async def test_database_is_dropped_once_it_has_no_hidden_contents() -> None:
     estate.sql("DROP SCHEMA X.HIDDEN")
     await estate.reconcile(key)
     assert not estate.sql("SHOW DATABASES LIKE 'X'")
+
+
+async def test_hidden_function_is_looked_up_with_its_arguments() -> None:
+    estate, _ = await create("Warehouse")
+    estate.sql("CREATE FUNCTION D.PUBLIC.F(A INT) RETURNS INT AS 'A'", "TEAM")
+    function = {"objectType": "FUNCTION", "objectName": "D.PUBLIC.F(NUMBER)"}
+    spec = {"accountRole": "READER", "privileges": ["USAGE"], "onSchemaObject": function, "useRole": "TEAM"}
+    key = estate.apply("GrantPrivilegesToAccountRole", "f", spec)
+    assert await estate.reconcile(key)
+    for each in ("ROLE READER", "FUNCTION D.PUBLIC.F(INT)"):
+        estate.sql(f"GRANT OWNERSHIP ON {each} TO ROLE SYSADMIN COPY CURRENT GRANTS")
+    await estate.reconcile(estate.delete(key))
+    assert estate.sync_error(key).startswith("NotVisible")
+    estate.sql("DROP FUNCTION D.PUBLIC.F(INT)")
+    await estate.reconcile(key)
+    assert not estate.stored(key), estate.sync_error(key)

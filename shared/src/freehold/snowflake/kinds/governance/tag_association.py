@@ -251,7 +251,7 @@ def _found(holder: Target, row: Row) -> Iterator[FoundBinding]:
     yield FoundBinding(values, holder if holder.parts else None)
 
 
-_REPORTED_TYPES = ("COMPUTE POOL", "FAILOVER GROUP", "SHARE")
+_REPORTED_TYPES = ("COMPUTE POOL", "FAILOVER GROUP")
 """Further domains of TAG_REFERENCES. An import reports their tags, which this kind cannot set."""
 
 # No query that is always up to date lists the objects of a tag.

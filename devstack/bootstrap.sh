@@ -67,6 +67,11 @@ $network Or put uv 0.9 or later on PATH."
     fi
 fi
 
+# A distribution's Python is built with profile-guided optimization. That of pyenv is not, and is much slower.
+minor_version() { "$1" -c 'import sys; print(sys.version_info[:2])' 2>/dev/null; } # PYTHON
+if [ "$(minor_version /usr/bin/python3)" = "$(minor_version "$python")" ]; then
+    python=/usr/bin/python3
+fi
 .venv/bin/python -c '' 2>/dev/null || "$uv" venv --quiet --clear --python "$python" .venv
 VIRTUAL_ENV=$PWD/.venv
 export VIRTUAL_ENV

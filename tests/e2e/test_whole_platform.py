@@ -31,8 +31,6 @@ def scenario(demo: SnowflakeDemo) -> Iterator[Scenario]:
     """The platform team's setup from the scenario's README, with the demo's account."""
     account, scenario = demo.account, Scenario(demo.cluster)
     account.execute(ADMIN, "CREATE WAREHOUSE FREEHOLD")
-    # The role script's last line. It lets administrators change Freehold's objects, which causes the drift.
-    account.execute(ADMIN, "GRANT ROLE FREEHOLD TO ROLE ACCOUNTADMIN")
     for each in required_grants(KINDS.values(), "FREEHOLD", AbsenceProof.MANAGE_GRANTS, warehouse="FREEHOLD"):
         account.execute(ADMIN, each.statement.text)
     # These create the session roles of the teams' ProviderConfigs, and grant them to the user.

@@ -494,11 +494,13 @@ def test_users_cannot_forge_privileged_roles(release: Release, user: str, forged
 
 @pytest.mark.usefixtures("provider_config")
 @pytest.mark.parametrize("other", [{}, {"role": "OTHER"}, {"heldSecret": "mine"}])
-def test_other_controllers_can_only_write_recent_drops_in_provider_status(
+def test_other_controllers_can_only_write_drops_and_initial_values_in_provider_status(
     release: Release, other: dict[str, str]
 ) -> None:
     assert not try_apply_status(release, ACCOUNT, role="R", version="1")
-    denial = try_apply_status(release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], **other)
+    denial = try_apply_status(
+        release, SCHEMA, recentDrops=["2026-01-01T00:00:00Z"], initialValues=["View.x=abcdefgh"], **other
+    )
     assert ("can write only status.recentDrops" in denial) == bool(other)
 
 

@@ -192,6 +192,8 @@ def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
         READY: None if stays_ready(blocked, resource) else as_false,
         SYNCED: as_true if blocked.reason is Reason.OBSERVE_ONLY else as_false,
     }
+    if updates[READY] is None and any(each.reason == Reason.STOPPED for each in get_conditions(resource)):
+        updates[STALLED] = None
     if blocked.keeps_ready:
         updates |= {DRIFT_DETECTED: None, CONVERGING: None}
     if blocked.condition:

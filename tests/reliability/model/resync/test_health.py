@@ -115,6 +115,21 @@ async def test_stopped_object_is_skipped_until_it_works_again(rig: Estate, kind:
     assert [reason for reason, _ in rig.events].count("Stopped") == 1
 
 
+async def test_stopped_object_stays_stalled_while_its_resource_is_paused(rig: Estate) -> None:
+    key = await create(rig, "Pipe")
+    STOPS["Pipe"][0](rig)
+    await rig.reconcile(key)
+    await rig.reconcile(rig.edit(key, paused=True))
+    assert condition(rig, key, "Stalled").startswith("True Stopped")
+
+
+async def test_observed_object_that_has_stopped_is_not_ready(rig: Estate) -> None:
+    key = rig.edit(await create(rig, "Task"), managementPolicies={"observeOnly": True})
+    STOPS["Task"][0](rig)
+    await rig.reconcile(key)
+    assert condition(rig, key).startswith("False Stopped")
+
+
 async def test_suspended_dynamic_table_is_ready_only_if_that_is_known_to_be_intended(rig: Estate) -> None:
     key = await create(rig, "DynamicTable")
     rig.sql("ALTER DYNAMIC TABLE D.PUBLIC.X0 SUSPEND", "R")

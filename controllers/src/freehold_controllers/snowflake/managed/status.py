@@ -137,7 +137,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """Write the status of a dry run that has found nothing to do. Its inputs name claims that do not exist."""
         await self._apply(dry_run.stored.model_copy(update={"inputs": None}))
 
-    async def record_applied(self, observed: Observation) -> None:
+    async def record_applied(self, spec: SnowflakeSpec, observed: Observation) -> None:
         """Record that an object that is not ready matches the spec.
 
         Digests may still change after an update, so they are omitted. Those of an unchanged object are kept.
@@ -147,7 +147,10 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         tracked = self._with_spare(self.applied) if self.stored.previous_key_expires_at else self.applied
         current = self._kind.digests(self._kind.status_columns(observed.row))
         if tracked != self.tracked or (self.digests and self.digests != current):
+            # A field that is tracked and not listed as unobservable counts as having been readable.
+            unobservable = await without_blocking(partial(self._unobservable_names, spec, [observed]), spec, observed)
             await self.write_fields(
+                unobservable_fields=sorted(unobservable - self._readable) or None,
                 last_applied_spec_hash=self.applied_hash,
                 tracked_parameters=tracked,
                 show_output=self._kind.status_columns(row),

@@ -337,7 +337,8 @@ async def observe_only(ctx: ReconcileContext, resource: PreparedResource, name: 
     if not isinstance(state, Observation):
         return None
     await UnknownProperties(ctx, resource.managed).report(state)
-    return ObjectResult(client.target, InSync(), state)
+    stopped, _ = await check_stopped(client, resource.managed.spec, state, ctx.deps.now)
+    return ObjectResult(client.target, InSync(), state, None, stopped)
 
 
 def _build_input(
@@ -387,7 +388,7 @@ async def _find_drift(inputs: ReconcileInput, state: ObservedState | None) -> tu
 async def _record_if_applied(writer: ManagedStatusWriter, inputs: ReconcileInput, state: ObservedState | None) -> None:
     """Record the spec of an unhealthy object, so that retries do not send the values that cannot be observed."""
     if isinstance(state, Observation) and is_applied_but_unhealthy(inputs, state):
-        await writer.record_applied(state)
+        await writer.record_applied(inputs.spec, state)
 
 
 async def _record_pending_adoption(

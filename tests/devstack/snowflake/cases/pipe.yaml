@@ -102,7 +102,7 @@ a pipe is transferred while paused and then resumed by force:
   - SELECT SYSTEM$PIPE_FORCE_RESUME('p')
   - {sql: SELECT SYSTEM$PIPE_STATUS('p') AS s, rows: *running}
 
-# The Terraform provider reads aws_sns_topic_arn from this column.
+# seen: the Terraform provider reads aws_sns_topic_arn from this column.
 the notification channel of a pipe with an SNS topic is the topic:
   - CREATE DATABASE d
   - CREATE TABLE t (a INT)

@@ -253,6 +253,7 @@ TERMINAL_ERRORS = (
     KnownError((2014,), "an expression is not allowed in VALUES"),
     KnownError((2016,), "a function does not support the argument's type", by_others=True),
     KnownError((2018,), "an argument must be a constant"),
+    KnownError((2020,), "the number of values does not match the number of columns", by_others=True),
     KnownError((2023,), "an expression's type does not match the column's", by_others=True),
     KnownError((2028,), "a column's name is ambiguous", "Qualify it with its table.", unconfirmed=True, by_others=True),
     KnownError((90030,), "the query result is too large"),

@@ -25,7 +25,7 @@ from freehold_cli.importers.reader import Progress
 from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
 from freehold_cli.importers.selection import Selection
 from tests.harness.fakes.emulated_account import OUR_ROLE
-from tests.harness.imported import build_files
+from tests.harness.importing.kustomization import build_files
 from tests.reliability.properties.environment import NAMESPACE, PropertyEnvironment
 from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.edits import SpecEditor

@@ -9,10 +9,10 @@ from typing import Any
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.grant_rows import show_grants_on, show_grants_to
+from freehold.snowflake.kinds.grants.object_scope import ObjectScope
 from freehold.snowflake.kinds.tables._constraints import CanonicalConstraint
 from freehold.snowflake.model.capabilities import BindingStatements
 from freehold.snowflake.model.kind import BindingKind, Kind
-from freehold.snowflake.model.object_scope import ObjectScope
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Change, Target, values_to_compare
 from freehold.snowflake.model.spec import SnowflakeSpec

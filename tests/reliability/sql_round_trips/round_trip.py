@@ -40,7 +40,7 @@ from tests.harness.fakes.reconciler import (
     CrashPoint,
     build_dependencies,
 )
-from tests.harness.imported import build_files
+from tests.harness.importing.kustomization import build_files
 from tests.reliability.properties.environment import NAMESPACE
 from tests.reliability.properties.round_trips import in_reference_order
 from tests.reliability.sql_round_trips.states import (

@@ -17,8 +17,8 @@ from freehold.base.concurrency import run_concurrently
 from freehold.claims.model import CLAIM, Holder
 from freehold.kube.conditions import is_applied, is_current
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import admit_change
 from freehold_cli.importers.reader import Progress

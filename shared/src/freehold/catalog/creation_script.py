@@ -8,9 +8,9 @@ from typing import TypeVar
 from freehold.api.common import ResourceRef
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
+from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.diff import spec_warnings

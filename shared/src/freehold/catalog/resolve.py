@@ -31,9 +31,9 @@ from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY, CustomKind
 from freehold.kube.errors import ApiError
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, Object
+from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, ProviderConfigSpec

@@ -15,10 +15,10 @@ import yaml
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.build import conda
 from tests.harness.doc_examples import code_blocks, fenced_blocks
+from tests.harness.importing.terraform import RESOURCES, run_import
 from tests.harness.paths import DOCS
 from tests.harness.tenants.seed import EXISTING_ACCOUNT
 from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
-from tests.harness.terraform import RESOURCES, run_import
 
 WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
 

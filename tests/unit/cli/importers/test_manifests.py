@@ -16,7 +16,7 @@ from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, rende
 from freehold_cli.importers.result import ImportedResource, ImportResult, role_group
 from freehold_cli.importers.yaml_text import format_comment, format_document
 from freehold_cli.options import Layout
-from tests.harness.imported import build_files
+from tests.harness.importing.kustomization import build_files
 
 IN_RAW = {"databaseName": "SALES", "schemaName": "RAW_DATA"}
 COLUMNS = [{"name": "ID", "type": "NUMBER"}]

@@ -11,8 +11,8 @@ import yaml
 from typer.testing import CliRunner
 
 from freehold_cli.main import app
-from tests.harness.imported import build_folder
-from tests.harness.terraform import RESOURCES, run_import
+from tests.harness.importing.kustomization import build_folder
+from tests.harness.importing.terraform import RESOURCES, run_import
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.harness.fakes.grants.granted_account import granted_account, run_cli
-from tests.harness.terraform import run_import
+from tests.harness.importing.terraform import run_import
 from tests.unit.cli.importers.test_permifrost import run
 
 

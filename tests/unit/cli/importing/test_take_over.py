@@ -23,7 +23,7 @@ from freehold_cli.plan.review.summary import Review
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.effective_access import commit
 from tests.harness.fakes.grants.granted_account import run_cli
-from tests.harness.imported import build_folder
+from tests.harness.importing.kustomization import build_folder
 
 pytestmark = pytest.mark.slow
 

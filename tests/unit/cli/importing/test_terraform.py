@@ -13,7 +13,7 @@ from freehold_cli.importers.result import ImportResult
 from freehold_cli.importers.terraform.convert import convert_state
 from freehold_cli.importers.terraform.state import Instance, read_state
 from freehold_cli.main import app
-from tests.harness.terraform import RESOURCES, run_import, type_of
+from tests.harness.importing.terraform import RESOURCES, run_import, type_of
 
 IN_RAW = {"databaseName": "tf", "schemaName": "raw"}
 IN_S = {"database": "D", "schema": "S"}

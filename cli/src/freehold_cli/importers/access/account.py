@@ -9,8 +9,8 @@ from freehold.base.identity import Name
 from freehold.snowflake.access.held import HeldGrant, Principal, merge, with_imported_privileges
 from freehold.snowflake.kinds.grants import access_entries
 from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.kinds.grants.object_scope import ObjectScope
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.object_scope import ObjectScope
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql.securables import SECURABLES

@@ -22,8 +22,8 @@ from freehold.kube.errors import AlreadyExists
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Depth, Observation
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide_deletion import check_drop_limit

@@ -19,7 +19,7 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.dry_run.changes import Changes, ObjectName, Parts, class_of
 from freehold.snowflake.dry_run.client import DryRunClient
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, depth_of
-from freehold.snowflake.model.object_scope import ObjectScope
+from freehold.snowflake.kinds.grants.object_scope import ObjectScope
 from freehold.snowflake.observer.object_listings import SharedReads, is_unusable, list_objects, read_complete
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.sql.securables import SECURABLES

@@ -16,10 +16,10 @@ from freehold.claims.model import Claim, ClaimSpec, Holder
 from freehold.claims.rules import Liveness
 from freehold.claims.store import ClaimStore
 from freehold.snowflake.kinds.common.grant_rows import matches_securable, show_grants_on
+from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec

@@ -28,8 +28,8 @@ from freehold.snowflake.client.errors import (
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_grants import container_part, depth_of
+from freehold.snowflake.kinds.grants.object_scope import ObjectScope
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.object_scope import ObjectScope
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.instances import Recorded

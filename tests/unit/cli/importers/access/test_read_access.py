@@ -19,7 +19,7 @@ from freehold_cli.importers.result import ImportResult
 from freehold_cli.importers.selection import Selection
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import account_reader, granted_account
-from tests.harness.imported import build_files
+from tests.harness.importing.kustomization import build_files
 
 READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read"}]}
 

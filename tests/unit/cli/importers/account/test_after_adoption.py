@@ -12,7 +12,7 @@ from freehold_cli.importers.manifests import RenderOptions, render
 from freehold_cli.plan.review.snowflake import COST, RULES
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.estate import Estate
-from tests.harness.imported import build_files
+from tests.harness.importing.kustomization import build_files
 from tests.unit.cli.importers.account.test_read_account import read
 
 pytestmark = pytest.mark.slow

@@ -1,4 +1,4 @@
-# More resources like those of tests/harness/terraform.yaml, on which they build. The test adds the placeholders of all
+# More resources like those of harness/importing/terraform.yaml, on which they build. The test adds the placeholders of all
 # other attributes, and `database: tf` and `schema: raw` where the type has them.
 # `spec` is the expected spec without its names.
 warehouse_adaptive:

@@ -19,9 +19,9 @@ from freehold_cli.importers.terraform.draft import NO_FIELD, NotConvertible
 from freehold_cli.importers.terraform.resource_types import REMOVED_TYPES, TYPES
 from freehold_cli.importers.terraform.state import Instance
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
-from tests.harness.imported import build_files
+from tests.harness.importing.kustomization import build_files
+from tests.harness.importing.terraform import RESOURCES, type_of
 from tests.harness.paths import DOCS
-from tests.harness.terraform import RESOURCES, type_of
 
 CERTIFICATE = "".join(
     yaml.safe_load((DOCS / "samples/saml2integration.yaml").read_text())["spec"]["x509Cert"].split("\n")[1:-2]

@@ -17,7 +17,7 @@ from freehold.base.identity import Identity
 from freehold.base.text import with_article
 from freehold.claims.model import CLAIM
 from freehold.kube.objects import Key
-from freehold.snowflake.model.object_scope import parse_bulk_transfer
+from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.observer.grants import GrantExpansion, expand_bulk_transfers, expand_identities
 from freehold.snowflake.observer.retained import object_identity
 from freehold.snowflake.planner.state import ReconcileInput, ReportDrift

@@ -1,0 +1,1 @@
+"""Inputs and outputs of `freehold import`."""

@@ -122,7 +122,12 @@ class RoundTripRunner:
             self.completed += 1
 
     async def _round_trip(self, env: PropertyEnvironment, kind: Kind, tree: SpecTree, history: list[str]) -> None:
-        selection = Selection(kinds=frozenset(GRANT_KINDS if kind.name in GRANT_KINDS else [kind.name]))
+        imported_as = [kind.name]
+        if kind.name in GRANT_KINDS:
+            imported_as = list(GRANT_KINDS)
+        elif kind.name == "SecondaryConnection" and "promote" in tree:
+            imported_as = ["PrimaryConnection"]
+        selection = Selection(kinds=frozenset(imported_as))
         env.reset()
         if selection.kinds not in self._existing:
             self._existing[selection.kinds] = await import_account(env, selection)
@@ -144,7 +149,7 @@ class RoundTripRunner:
         assert all(is_about_hidden_value(each) for each in skipped if each.is_failure), skipped
         assert resources or kind.name in GRANT_KINDS, f"not imported: {skipped} {result.not_visible}"
         await assert_adopted_unchanged(env, resources)
-        if len(resources) == 1 and kind.name not in GRANT_KINDS:
+        if len(resources) == 1 and imported_as == [kind.name]:
             _assert_no_defaults(kind, tree, resources[0])
             _assert_complete(kind, tree, resources[0], observed)
 

@@ -30,7 +30,7 @@ async def adopt(kind: str, *statements: str, without: str = "") -> tuple[Estate,
     for each in ("CREATE WAREHOUSE W", "CREATE DATABASE D", *statements):
         await connection.execute(keywords(each))
     estate.warehouse = "W"
-    result = await read(estate, kinds=[kind])
+    result = await read(estate, "R", kinds=[kind])
     assert not result.failures
     (manifest,) = build_files(render(result, RenderOptions()))
     key = estate.apply(

@@ -49,14 +49,14 @@ def account(*statements: str) -> ReconcilerRig:
     return rig
 
 
-async def read(rig: ReconcilerRig, **options: Any) -> ImportResult:
+async def read(rig: ReconcilerRig, provider_role: str = "ACCOUNTADMIN", **options: Any) -> ImportResult:
     async with rig.client() as client:
         session = replace(ACCOUNT_FACTS, role=rig.role)
         reader = AccountReader(client, SETTINGS.with_role(rig.role), session)
         inventory = Inventory(reader, Progress())
         claimed = await read_claimed(reader, inventory, list(map(parse_claim, rig.claims)), None)
         selection = Selection.parse(**options, known_kinds=KINDS)
-        return await read_account(ImportScope(reader, selection, inventory, Progress(), claimed, "ACCOUNTADMIN"))
+        return await read_account(ImportScope(reader, selection, inventory, Progress(), claimed, provider_role))
 
 
 def specs(result: ImportResult) -> dict[str, Mapping[str, Any]]:

@@ -78,7 +78,10 @@ class Output:
         """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
         out, names, lost = self.options.out, {(each.kind, each.name) for each in applied}, set[str]()
         for file in displaced_files(out, paths) if names else ():
-            documents, _ = read_documents((), [out]) if file == out / KUSTOMIZATION else read_documents([file])
+            if file.name == KUSTOMIZATION:
+                documents, _ = read_documents((), [out])
+            else:
+                documents, _ = read_documents([file])
             with suppress(LookupError, TypeError):  # not a manifest
                 found = ((each["kind"], each["metadata"]["name"]) for each in documents)
                 lost.update(" ".join(each) for each in found if each in names)

@@ -45,8 +45,8 @@ _WRITE = re.compile(
 _CREATE_IN_ACCOUNT = re.compile(f"{_CREATE} {_OBJECTS[0]}")
 _OWN_NAME = re.compile(r"own(?: \. (?:own|name))*")
 _SECOND_OBJECT = re.compile(r" (?:RENAME TO|SWAP WITH|CLONE) (\S+(?: \. \S+)*)")
-_OUTSIDE = re.compile(r"(?<!\.) name \. | ACCOUNTS ")
-"""An object in another database, or the consumers of a share or replica."""
+_OUTSIDE = re.compile(r"(?<!\.)(?<! ARTIFACT_REPOSITORY =) name \. | ACCOUNTS ")
+"""An object in another database, or the consumers of a share or replica. A package repository is only read."""
 
 
 class Refused(Exception):

@@ -9,8 +9,10 @@ import logging
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
+from functools import partial
 from itertools import groupby
 
+from freehold.base.large_inputs import without_blocking
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -49,9 +51,11 @@ async def check_stopped(
         state = states.get(client.target, {})
         if query.polled:
             fingerprint = row_fingerprint(kind, row, state, now) if states else None
-    if is_disabled:
+    cause = kind.health.stop_cause(RunState(observed, state, now))
+    if is_disabled or not cause:
         return "", fingerprint
-    return client.redact(kind.health.stop_cause(RunState(observed, state, now))), fingerprint
+    # Redaction parses the spec's body.
+    return await without_blocking(partial(client.redact, cause), spec), fingerprint
 
 
 def row_fingerprint(kind: Kind, row: Row, polled_state: Row, now: datetime) -> str:

@@ -79,8 +79,9 @@ def find_unobserved(
     for field in kind.fields:
         prop = field.property
         is_stored = prop.managed or field.name in kind.write_only
-        is_omitted = field.value(spec) is None and field.name not in tracked
-        if prop.sql and prop.create and prop.observe is None and is_stored and is_omitted:
+        is_hidden = prop.sql and prop.create and prop.observe is None and is_stored
+        # The value is read last, because that of an observed field may be derived by parsing a large body.
+        if is_hidden and field.name not in tracked and field.value(spec) is None:
             names.add(property_name(prop.sql))
     if names:
         names -= {name for name, _ in _cells(kind, observation)}

@@ -27,6 +27,8 @@ from freehold_cli.verify.run import Report
 
 _ORGANIZATION, _ACCOUNT, _LOCATOR, _USER, _HOST = "MYORG", "MYACCOUNT", "XY00000", "MYUSER", "host.example"
 
+_ALREADY_EXISTS = 2002
+
 _DOTTED_WORD = re.compile(r"[\w.-]+")
 
 _IP_ADDRESS = re.compile(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
@@ -70,7 +72,12 @@ class Recorder:
         else:
             rows = [each for each in result if self._is_relevant(statement, each)]
             entry |= {"columns": list(result[0]) if result else [], "rows": [list(each.values()) for each in rows]}
-        self._statements.append(entry)
+        last = self._statements[-1] if self._statements else {}
+        if last.get("sql") == entry["sql"] and last.get("error", {}).get("number") == _ALREADY_EXISTS:
+            # The loser of two concurrent CREATEs has run second, even if its response has arrived first.
+            self._statements.insert(-1, entry)
+        else:
+            self._statements.append(entry)
 
     def lines(self, report: Report) -> Iterator[str]:
         """Yield the lines of the file."""

@@ -482,7 +482,8 @@ async def _needs_deep(ctx: ReconcileContext, client: ExternalClient, inputs: Rec
     """Return True if a shallow observation is not enough for the decision."""
     if inputs.changed and not is_row_edit(inputs, row):
         return True
-    if diff.has_readability_changed(inputs, row, ctx.writer.stored.unobservable_fields or ()):
+    unobservable = ctx.writer.stored.unobservable_fields or ()
+    if await without_blocking(partial(diff.has_readability_changed, inputs, row, unobservable), inputs.spec, row):
         return True
     if await _probe_fails(ctx, client, inputs):
         return True

@@ -11,6 +11,7 @@ import yaml
 from typer.testing import CliRunner
 
 from freehold_cli.main import app
+from freehold_devstack.build import conda
 from tests.harness.importing.kustomization import build_folder
 from tests.harness.importing.terraform import RESOURCES, run_import
 
@@ -50,11 +51,11 @@ def test_only_the_component_has_the_settings(folder: Path, monkeypatch: pytest.M
     assert {each["managementPolicies"]["adoptionPolicy"] for each in specs} == {"adopt"}
 
 
-@pytest.mark.skipif(not shutil.which("kubectl"), reason="kubectl is not installed")
 def test_folder_is_built_as_by_kubectl(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with (folder / "warehouses.yaml").open("a") as file:
         file.write(ADDED)
-    built = subprocess.run(["kubectl", "kustomize", folder], check=True, capture_output=True)
+    kubectl = conda.KUBERNETES.ensure() / "bin/kubectl"
+    built = subprocess.run([kubectl, "kustomize", folder], check=True, capture_output=True)
     monkeypatch.setenv("PATH", "")
     ours = {(each["kind"], each["metadata"]["name"]): each for each in build_folder(folder)}
     assert ours == {(each["kind"], each["metadata"]["name"]): each for each in yaml.safe_load_all(built.stdout)}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import re
-import shutil
 import subprocess
 from collections.abc import Mapping
 from pathlib import Path
@@ -20,6 +19,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli.explanation import admit_change
 from freehold_cli.plan.output import Plan
 from freehold_cli.plan.review.summary import Review
+from freehold_devstack.build import conda
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.effective_access import commit
 from tests.harness.fakes.grants.granted_account import run_cli
@@ -87,9 +87,9 @@ async def test_plan_warns_of_the_name_of_an_object_that_an_adoption_would_create
     assert [each.rpartition(". ")[2] for each in notes(plan)] == ["You probably mean ANN"]
 
 
-@pytest.mark.skipif(not shutil.which("kubectl"), reason="kubectl is not installed")
 def test_admission_in_the_order_of_kubectl_has_no_warnings(estate: Estate, tmp_path: Path) -> None:
-    built = subprocess.run(["kubectl", "kustomize", tmp_path], check=True, capture_output=True)
+    kubectl = conda.KUBERNETES.ensure() / "bin/kubectl"
+    built = subprocess.run([kubectl, "kustomize", tmp_path], check=True, capture_output=True)
     warnings: list[str] = []
     for each in yaml.safe_load_all(built.stdout):
         resource = Object(estate.stored(estate.apply(each["kind"], each["metadata"]["name"], each["spec"])))

@@ -72,7 +72,8 @@ class ClusterFootprint:
 
     def leftovers(self) -> list[object]:
         """Return everything that must not exist after the cluster has stopped."""
-        groups = cgroups.HIERARCHIES.glob(f"**/{self._groups}*")
+        # The groups of other clusters come and go during the search, which `Path.glob` does not tolerate.
+        groups = [folder for folder, _, _ in os.walk(cgroups.HIERARCHIES) if self._groups in folder]
         mounts = [line for line in Path("/proc/self/mounts").read_text().splitlines() if str(self._folder) in line]
         return [*self.running(), *groups, *mounts, *self._folder.parent.glob(self._folder.name)]
 

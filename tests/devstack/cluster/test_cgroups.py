@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 import pytest
@@ -24,6 +25,22 @@ def test_same_instance_name_in_two_caches_uses_separate_cgroups(hierarchy: Path)
         cgroups.create(cgroups.root_name(instance, "node1"))
     cgroups.remove(mine)
     assert [path.name for path in hierarchy.iterdir()] == [cgroups.root_name(other, "node1")]
+
+
+def test_group_may_be_removed_by_another_process_meanwhile(hierarchy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    instance, scandir = Path("/caches/instances/demo"), os.scandir
+    group = hierarchy / cgroups.root_name(instance, "node1") / "pod"
+    group.mkdir(parents=True)
+
+    def remove_first(path: Path) -> object:
+        if Path(path) == group:
+            group.rmdir()
+        return scandir(path)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(os, "scandir", remove_first)
+        cgroups.remove(instance)
+    assert list(hierarchy.iterdir()) == []
 
 
 @pytest.fixture

@@ -1,5 +1,6 @@
 """Control groups for pods. Each node has its own root, so kubelets never remove each other's groups."""
 
+import os
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -48,9 +49,9 @@ def remove(instance: Path, seconds: float = 10) -> None:
     deadline = time.monotonic() + seconds
     while (remaining := list(_roots(instance))) and time.monotonic() < deadline:
         for root in remaining:
-            for group in sorted((path for path in root.rglob("*") if path.is_dir()), reverse=True):
-                _remove_if_idle(group)
-            _remove_if_idle(root)
+            # Another process may remove the same groups. Unlike `Path.rglob`, this skips a folder that is gone.
+            for group, _, _ in os.walk(root, topdown=False):
+                _remove_if_idle(Path(group))
         time.sleep(0.05)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator, Mapping
@@ -17,6 +16,7 @@ from freehold.catalog import crd_rules
 from freehold_cli import main
 from freehold_cli.manifest_files import read_documents
 from freehold_cli.plan import command
+from freehold_devstack.build import conda
 from tests.harness.paths import ROOT
 from tests.unit.cli.cluster import RUNNER
 
@@ -30,7 +30,6 @@ PLAIN = {
     "base/databases/d.yaml": DATABASE,
 }
 PATCHED = {**PLAIN, "kustomization.yaml": "{namePrefix: x-, resources: [base]}"}
-needs_kubectl = pytest.mark.skipif(not shutil.which("kubectl"), reason="kubectl is not installed")
 
 
 def write(folder: Path, files: Mapping[str, str]) -> str:
@@ -54,9 +53,9 @@ def test_plain_kustomization_needs_no_program(
     assert ("is built as with --kustomize" in result.stderr) is (option == "-f")
 
 
-@needs_kubectl
 def test_plain_kustomization_is_built_as_by_kubectl(tmp_path: Path) -> None:
-    built = subprocess.run(["kubectl", "kustomize", write(tmp_path, PLAIN)], check=True, capture_output=True)
+    kubectl = conda.KUBERNETES.ensure() / "bin/kubectl"
+    built = subprocess.run([kubectl, "kustomize", write(tmp_path, PLAIN)], check=True, capture_output=True)
     assert read_documents([], [tmp_path]) == (list(yaml.safe_load_all(built.stdout)), [])
 
 

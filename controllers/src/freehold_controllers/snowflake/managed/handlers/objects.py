@@ -11,6 +11,7 @@ from typing import ClassVar, Protocol
 from freehold.api.reasons import Blocked
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
+from freehold.base.large_inputs import without_blocking
 from freehold.catalog import column_renames
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.kube.objects import Key
@@ -155,8 +156,8 @@ async def _hash_sources(reads: ScopeReads, key: Key, targets: Sequence[Target]) 
     # Parsing all specs of a scope must not block the event loop.
     await asyncio.sleep(0)
     try:
-        spec = kind.spec.model_validate(reads.deps.reflectors[key.kind].store[key.namespace, key.name].spec)
-        sources = kind.health.sources(targets[0], spec)
+        spec = reads.deps.reflectors[key.kind].store[key.namespace, key.name].spec
+        sources = await without_blocking(lambda: kind.health.sources(targets[0], kind.spec.model_validate(spec)), spec)
     except (LookupError, ValueError):
         return None
     return await sources_fingerprint(reads.deps, reads.login.settings, sources, reads.started)

@@ -56,9 +56,9 @@ class Codec:
     group_keys: Collection[str] = ()
     """The keywords of the nested properties that have a field, if the value is a group."""
 
-    def group_entries(self, raw: Any, /) -> Mapping[str, object]:
+    def group_entries(self, raw: Any, /) -> Iterable[tuple[str, object]]:
         """Return all nested properties of a group that Snowflake returned. It may raise one of `PARSE_ERRORS`."""
-        return dict(raw)
+        return dict(raw).items()
 
     def render(self, value: Any) -> Sql:
         """Render the value as SQL."""

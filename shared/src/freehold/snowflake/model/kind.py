@@ -353,10 +353,7 @@ class Kind(ABC):
 
     def knows(self, name: str) -> bool:
         """Return True if a `property_name` is managed by a field or irrelevant. A binding has no other columns."""
-        if self.has_bindings or name in self._known_names:
-            return True
-        group, _, key = name.rpartition(".")
-        return key in self._known_names or f"{group}.*" in self._known_names
+        return self.has_bindings or name in self._known_names
 
     def status_columns(self, row: Row) -> dict[str, str]:
         """Return the SHOW columns for the status. An unknown one is omitted, because it may be volatile or secret."""
@@ -582,7 +579,7 @@ class ObjectKind(_TypedKind[S]):
         recreation_cost: What a recreation costs in state or money, as a clause, such as "its load history is lost".
         harms: The changes that harm other objects.
         irrelevant: Columns and DESCRIBE rows that are no settings of their own: state, generated values, the subtype,
-            and other forms of a field's value. `group.*` covers a group. Volatile columns and outputs need no entry.
+            and other forms of a field's value. A nested key is `group.key`. Volatile columns and outputs need no entry.
             All others that no field reads are unknown; see `unknown_properties`.
         signature: Returns the argument types of a function or procedure, which are part of its name.
         statement_timeout: Timeout for write statements if 60 seconds is too short. It must be at most a few minutes,

@@ -238,7 +238,7 @@ def describe_property(name: str, parent: str = "", *, missing: object = UNKNOWN)
         group = describe_group(parent)(observation)
         return group.get(name, missing) if isinstance(group, dict) else UNKNOWN
 
-    return NamedReader(name, read)
+    return NamedReader(f"{parent}.{name}" if parent else name, read)
 
 
 def null_as(replacement: object, reader: FieldReader) -> FieldReader:

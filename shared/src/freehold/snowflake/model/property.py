@@ -20,7 +20,15 @@ from freehold.base import sql
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number
-from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, NamedReader, Observation, Unknown
+from freehold.snowflake.model.observation import (
+    PARSE_ERRORS,
+    UNKNOWN,
+    FieldReader,
+    NamedReader,
+    Observation,
+    Unknown,
+    property_name,
+)
 
 
 class Change(Enum):
@@ -215,6 +223,7 @@ class ItemDiff:
         restored: Description after the difference has been corrected as drift, if the default one does not fit.
         causes: Other tracked names whose change in the spec leads to this difference, such as `columns[AGE]`.
         on_change: Snowflake does not report the item, so it differs only while its current value has not been sent.
+        replaces: The actions replace an item as a whole, so it loses the keys that no field manages.
     """
 
     path: str
@@ -227,6 +236,7 @@ class ItemDiff:
     causes: tuple[str, ...] = ()
     restored: str = ""
     on_change: bool = False
+    replaces: bool = False
 
 
 def any_change(_old: object, _new: object) -> bool:
@@ -468,12 +478,20 @@ class Property:
         return bool(self.sql or self.clause or self.alter or self.diff) and not self.create_only
 
     @property
+    def group_name(self) -> str:
+        """The `property_name` under which the keys of the field's group are reported."""
+        return property_name(self.source.partition(".")[2] or self.sql)
+
+    @property
     def observed_names(self) -> Iterator[str]:
         """The names of the columns, DESCRIBE rows, keys of groups and parameters that the field reads."""
         if self.items:
             yield from self.items.members
         if self.observe:
-            yield from (self.sql, *self.codec.group_keys)
+            yield self.sql
+            # Some types have a DESCRIBE row for each key.
+            yield from self.codec.group_keys
+            yield from (f"{self.group_name}.{key}" for key in self.codec.group_keys)
             yield from (each.partition(".")[2] for each in self.source.split(", "))
         if isinstance(self.observe, NamedReader):
             yield self.observe.name

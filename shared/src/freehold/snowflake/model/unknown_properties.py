@@ -7,7 +7,7 @@ because an unknown value may be a secret or change all the time.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -24,7 +24,7 @@ from freehold.snowflake.model.observation import (
     is_empty,
     property_name,
 )
-from freehold.snowflake.model.property import Change, Property
+from freehold.snowflake.model.property import Change
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 
@@ -93,9 +93,9 @@ def reset_by(diff: FieldDiff, unknown: Iterable[str]) -> tuple[str, ...]:
     if diff.change is Change.CREATE_OR_ALTER:
         return tuple(unknown)
     prop = diff.field.property
-    # SET may replace the whole group. A field with its own diff function changes single keys.
-    if diff.change is Change.ALTER and prop.codec.group_keys and prop.diff is None:
-        return tuple(each for each in unknown if each.startswith(f"{_group_name(prop)}."))
+    # SET may replace the whole group. A field with its own diff function usually changes single keys.
+    if diff.change is Change.ALTER and prop.codec.group_keys and (prop.diff is None or diff.replaces):
+        return tuple(each for each in unknown if each.startswith(f"{prop.group_name}."))
     return ()
 
 
@@ -151,12 +151,12 @@ def _cells(kind: Kind, observation: Observation) -> Iterator[tuple[str, object]]
         cells += (cell for row in query.rows(observation) for cell in _described_cells(row))
     for column in kind.show.json_columns:
         with suppress(*PARSE_ERRORS):
-            cells += _in_group(column, orjson.loads(str(observation.row[column])))
+            cells += _in_group(column, orjson.loads(str(observation.row[column])).items())
     for prop in (each.property for each in kind.fields):
         if prop.observe and prop.codec.group_keys:
             # A group that cannot be read is reported as an unobservable field.
             with suppress(*PARSE_ERRORS):
-                cells += _in_group(_group_name(prop), prop.codec.group_entries(prop.observe(observation)))
+                cells += _in_group(prop.group_name, prop.codec.group_entries(prop.observe(observation)))
     return ((property_name(name), value) for name, value in cells)
 
 
@@ -170,9 +170,5 @@ def _described_cells(row: Row) -> Iterable[tuple[str, object]]:
     return [(name, row.get("property_value", row.get("value")))]
 
 
-def _in_group(group: str, entries: Mapping[str, object]) -> list[tuple[str, object]]:
-    return [(f"{group}.{key}", value) for key, value in entries.items()]
-
-
-def _group_name(prop: Property) -> str:
-    return property_name(prop.source.partition(".")[2] or prop.sql)
+def _in_group(group: str, entries: Iterable[tuple[str, object]]) -> list[tuple[str, object]]:
+    return [(f"{group}.{key}", value) for key, value in entries]

@@ -7,7 +7,7 @@ added again. A volume always has at least one location, and its active location 
 from __future__ import annotations
 
 import itertools
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
@@ -27,6 +27,17 @@ from freehold.snowflake.model.fields import attribute
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import AlterAction, Change, ItemDiff
 from freehold.snowflake.model.secrets import SecretCodec, secret
+
+MAX_LOCATIONS = 20
+
+_GENERATED_KEYS = (
+    "STORAGE_ALLOWED_LOCATIONS", "STORAGE_REGION", "PRIVILEGES_VERIFIED", "STORAGE_AWS_IAM_USER_ARN",
+    "STORAGE_GCP_SERVICE_ACCOUNT", "AZURE_MULTI_TENANT_APP_NAME", "AZURE_CONSENT_URL",
+)  # fmt: skip
+_ROWS = ("ACTIVE", *(f"STORAGE_LOCATION_{number}" for number in range(1, MAX_LOCATIONS + 1)))
+
+IRRELEVANT = frozenset(f"STORAGE_LOCATIONS.{each}" for each in (*_GENERATED_KEYS, *_ROWS))
+"""The keys of a location that Snowflake generates, and the DESCRIBE rows, whose keys are examined one by one."""
 
 _IS_S3 = "self.storageProvider in ['S3', 'S3GOV']"
 _SCHEME = " || ".join(
@@ -178,6 +189,7 @@ class Location:
     settings: tuple[tuple[str, object], ...]
     external_id: str | None = field(default=None, compare=False)
     active: bool = field(default=False, compare=False)
+    described: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False)
 
     def satisfies(self, desired: Location) -> bool:
         return self == desired and desired.external_id in (None, self.external_id)
@@ -223,6 +235,11 @@ def _spec_value(location: Location) -> dict[str, object]:
 class LocationsCodec(ParsedCodec):
     """Codec for the ordered locations of a volume."""
 
+    group_keys = (*_COMPARED, "NAME", "STORAGE_AWS_EXTERNAL_ID", "AWS_ACCESS_KEY_ID")
+
+    def group_entries(self, raw: Sequence[Location], /) -> Iterable[tuple[str, object]]:
+        return [entry for location in raw for entry in location.described.items()]
+
     def canonical(self, value: Sequence[StorageLocation]) -> tuple[Location, ...]:
         return tuple(map(_canonical, value))
 
@@ -247,7 +264,7 @@ def observe(observation: Observation) -> object:
     """Return the locations that DESCRIBE lists, or UNKNOWN if it lists none."""
     active = active_name(observation)
     locations = tuple(
-        Location(each["NAME"], _settings(each), each.get("STORAGE_AWS_EXTERNAL_ID"), each["NAME"] == active)
+        Location(each["NAME"], _settings(each), each.get("STORAGE_AWS_EXTERNAL_ID"), each["NAME"] == active, each)
         for each in _described(observation)
     )
     return locations or UNKNOWN
@@ -280,7 +297,9 @@ def diff(spec: Any, observed: Sequence[Location], _tracked: Collection[str]) -> 
         remedy = f"Snowflake cannot change or remove the active location {active}; restore it in the spec"
         yield ItemDiff("", *values, Change.RECREATE, remedy=remedy)
     elif added or removed:
-        yield ItemDiff("", *values, actions=tuple(_replace(removed, added, keeps_any=bool(kept))))
+        added_again = {each.name for each in removed} & {each.name for each in added}
+        actions = tuple(_replace(removed, added, keeps_any=bool(kept)))
+        yield ItemDiff("", *values, actions=actions, replaces=bool(added_again))
     for each in desired:
         if each.credentials and each.name in kept:
             update = sql.sql(

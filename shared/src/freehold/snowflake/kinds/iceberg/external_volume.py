@@ -48,13 +48,13 @@ class ExternalVolumeSpec(ObjectSpec):
         StorageLocation,
         diff=_storage_locations.diff,
         observe=_storage_locations.observe,
-        source="describe",
+        source="describe.STORAGE_LOCATIONS",
         details=(DESCRIBE_QUERY,),
         codec=_storage_locations.LocationsCodec(),
         clause=_storage_locations.clause,
         position=ClausePosition.PROPERTIES,
         min_length=1,
-        max_length=20,
+        max_length=_storage_locations.MAX_LOCATIONS,
     )
     """Storage locations. When the first table is created, the first location in the account's region becomes active.
     It then cannot be changed or removed, and the order is ignored. Another location is changed by adding it again,
@@ -81,7 +81,7 @@ def _validate(spec: ExternalVolumeSpec) -> Iterator[str]:
 
 EXTERNAL_VOLUME = ObjectKind(
     spec=ExternalVolumeSpec,
-    irrelevant={"storage_locations.*"},
+    irrelevant=_storage_locations.IRRELEVANT,
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     domain=Domain.ACCOUNT,
     type=ObjectType("EXTERNAL VOLUME", Scope.ACCOUNT),

@@ -29,7 +29,9 @@ from freehold.snowflake.model.steps import FieldDiff, Step
 
 STAGE_COLUMNS = frozenset({
     "type", "region", "cloud", "has_credentials", "notification_channel", "directory_enabled",
-    "directory.last_refreshed_on", "directory.directory_notification_channel", "stage_credentials.*",
+    "directory.last_refreshed_on", "directory.directory_notification_channel",
+    "stage_credentials.aws_key_id", "stage_credentials.aws_role", "stage_credentials.aws_external_id",
+    "stage_credentials.snowflake_iam_user", "stage_integration.storage_integration",
     "stage_location.url", "stage_file_format.validate_utf8",
 })  # fmt: skip
 """The irrelevant columns and DESCRIBE rows of every stage."""

@@ -38,7 +38,7 @@ def _order_parse_header(
 
 FILE_FORMAT = ObjectKind(
     spec=FileFormatSpec,
-    irrelevant={"format_options.validate_utf8"},
+    irrelevant={"format_options.type", "format_options.validate_utf8"},
     domain=Domain.SCHEMA,
     type=ObjectType("FILE FORMAT", Scope.SCHEMA),
     health=Health.unchecked("It is a definition that neither runs nor expires."),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Annotated, Any, Literal, get_args
 
 from pydantic import ConfigDict, Field, StringConstraints, WithJsonSchema
@@ -62,8 +62,8 @@ class _GroupCodec(Codec):
         self.default = {name: each.property.server_default for name, each in self._fields.items()}
         self.group_keys = [each.property.sql for each in self._fields.values()]
 
-    def group_entries(self, raw: Any, /) -> Mapping[str, object]:
-        return _parse_group(raw)
+    def group_entries(self, raw: Any, /) -> Iterable[tuple[str, object]]:
+        return _parse_group(raw).items()
 
     def canonical(self, value: Any) -> Mapping[str, Any]:
         if isinstance(value, Mapping):

@@ -8,7 +8,7 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.unknown_properties import HarmlessValues, find_unknown
 from freehold.snowflake.planner.hashes import row_hash
 from tests.harness.claim_records import new_token
@@ -78,6 +78,32 @@ async def test_group_with_an_unknown_key_changes_only_with_a_confirmation(estate
     key = await adopt(estate, "AuthenticationPolicy", create, patPolicy={"maxExpiryInDays": 365})
     assert len(await estate.reconcile(estate.edit(key, mfaPolicy={"allowedMethods": ["TOTP"]}))) == 1
     assert "SET PAT_POLICY" in await confirm_reset(estate, estate.edit(key, patPolicy=group), f"pat_policy.{name}")
+
+
+def test_key_of_a_group_is_unknown_even_if_another_group_has_it() -> None:
+    kind = KINDS["AuthenticationPolicy"]
+    row = {"property": "PAT_POLICY", "value": "{MAX_EXPIRY_IN_DAYS=30, ALLOWED_METHODS=[TOTP]}"}
+    observed = Observation({}, details={"describe": (row,)})
+    assert find_unknown(kind, kind.spec.model_validate(X), observed, HarmlessValues()) == ["pat_policy.allowed_methods"]
+
+
+async def test_storage_location_with_an_unknown_key_is_added_again_only_with_a_confirmation(estate: Estate) -> None:
+    def with_tier(row: Row) -> Row:
+        if row.get("property") != "STORAGE_LOCATION_2":
+            return row
+        return {**row, "property_value": str(row["property_value"]).replace("{", '{"TIER":"COLD",', 1)}
+
+    a, b, c = ({"name": name, "storageProvider": "GCS", "storageBaseURL": f"gcs://{name}/"} for name in "abc")
+    estate.sql("GRANT CREATE EXTERNAL VOLUME ON ACCOUNT TO ROLE R")
+    key = estate.apply("ExternalVolume", "x", {"name": "X", "storageLocations": [a, b]})
+    await estate.reconcile(key)
+    estate.rewrite_rows = lambda _text, rows: list(map(with_tier, rows))
+    assert len(await estate.reconcile(estate.edit(key, storageLocations=[a, b, c]))) == 1
+    assert unknown(estate, key) == ["storage_locations.tier"]
+    assert await estate.reconcile(estate.edit(key, storageLocations=[a, {**b, "storageBaseURL": "gcs://d/"}])) == []
+    assert "may be reset (storage_locations.tier)" in estate.sync_error(key)
+    assert await estate.reconcile(estate.confirm(key))
+    assert estate.sync_error(key) == ""
 
 
 async def test_field_without_an_observer_may_be_set_on_an_adopted_object(estate: Estate) -> None:

@@ -237,6 +237,7 @@ def _entry_parsers(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Cal
 
 def _future_ownership(object_type: str, item: OwnedFutureObjects, role: Parts, path: str) -> Entry:
     with errors_at(path):
+        check_plural(SECURABLES[object_type].plural)
         if item.in_database and not item.in_schema:
             container = Named((item.in_database,)).parts
         elif item.in_schema and not item.in_database:

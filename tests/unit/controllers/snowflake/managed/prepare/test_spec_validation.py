@@ -58,6 +58,7 @@ HYBRID = {"objectTypePlural": "HYBRID TABLES", "inDatabase": "D"}
             for each in ("all", "future", "inherited")
         ),
         *(("GrantOwnership", {each: HYBRID}) for each in ("all", "future")),
+        ("RoleAccess", {"futureOwnership": [{"types": ["HYBRID TABLE"], "inDatabase": "D"}]}),
         ("RoleAccess", {"objects": [{"type": "HYBRID TABLE", "name": "D.S.*", "privileges": ["SELECT"]}]}),
     ],
 )

@@ -131,7 +131,8 @@ def _with_provider_details(login: Login, config: Object | None, options: LoginOp
     is_default_role = user and not (options.login_role or os.environ.get(ROLE_VARIABLE))
     role = (provider and provider.role) or verified.get("role") or (session.role if is_default_role else None)
     if config and (provider or verified):
-        login = replace(login, permissions=_permissions(config, namespace, role), harmless=harmless_values(config))
+        harmless = harmless_values(config, namespace)
+        login = replace(login, permissions=_permissions(config, namespace, role), harmless=harmless)
     return replace(login, provider_role=role, provider_user=user or verified.get("user"))
 
 

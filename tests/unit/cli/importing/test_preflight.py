@@ -222,3 +222,52 @@ def test_system_role_gets_no_privileges(estate: RoleSessions) -> None:
 def test_name_cannot_end_a_comment(estate: RoleSessions) -> None:
     estate.sql('CREATE WAREHOUSE "W\nDROP USER U; --"', "SYSADMIN")
     assert prepare(estate, "--kind=Warehouse") == ['GRANT ROLE "SYSADMIN" TO ROLE "R"']
+
+
+TEMPLATES = ["<% 'ACCOUNTADMIN' %>", "&{ 'ACCOUNTADMIN' }", "{{ 'ACCOUNTADMIN' }}", "{# X", "{% raw %}"]
+
+
+def test_role_whose_printed_name_could_be_another_is_not_granted(estate: RoleSessions) -> None:
+    names = [*TEMPLATES, "A\nB"]
+    for number, name in enumerate(names):
+        run_sql(estate, f'CREATE ROLE "{name}"; CREATE WAREHOUSE W{number}')
+        estate.sql(f'GRANT OWNERSHIP ON WAREHOUSE W{number} TO ROLE "{name}"')
+    result = run(estate, "--preflight", "--kind=Warehouse")
+    assert (result.exit_code, result.stdout, result.stderr.count("rename")) == (1, "", len(names))
+
+
+@pytest.mark.parametrize("owner", ["SYSADMIN", "ACCOUNTADMIN"])
+def test_comment_has_no_template(estate: RoleSessions, owner: str) -> None:
+    estate.sql(f'CREATE WAREHOUSE "{"".join(TEMPLATES)}"', owner)
+    result = run(estate, "--preflight", "--kind=Warehouse")
+    assert (result.exit_code, "raw" in result.stdout) == (0, True)
+    assert not [each for each in TEMPLATES if each[:2] in result.stdout]
+
+
+def test_system_role_that_inherits_a_role_of_the_organization_is_not_granted(estate: RoleSessions) -> None:
+    estate.sql("GRANT ROLE ORGADMIN TO ROLE SYSADMIN")
+    estate.sql("CREATE WAREHOUSE W", "SYSADMIN")
+    assert prepare(estate, "--kind=Warehouse") == []
+
+
+def test_warehouse_of_a_team_does_not_become_the_default(estate: RoleSessions) -> None:
+    add_governed_database(estate)
+    run_sql(estate, "CREATE WAREHOUSE FREEHOLD; GRANT OWNERSHIP ON WAREHOUSE FREEHOLD TO ROLE TEAM")
+    result = run(estate, "--preflight", "--kind=Tag")
+    assert (result.exit_code, "WAREHOUSE" in result.stdout, "spec.warehouse" in result.stderr) == (1, False, True)
+
+
+@pytest.mark.parametrize("is_owner_visible", [True, False])
+def test_code_without_an_account_role_as_its_owner_is_not_imported(
+    estate: RoleSessions, tmp_path: Path, is_owner_visible: bool
+) -> None:
+    run_sql(estate, f"{TEAM}; CREATE DATABASE ROLE D.O; CREATE FUNCTION D.S.F() RETURNS INT AS '1'")
+    run_sql(estate, "GRANT OWNERSHIP ON FUNCTION D.S.F() TO DATABASE ROLE D.O; GRANT DATABASE ROLE D.O TO ROLE R")
+    estate.sql("GRANT USAGE ON SCHEMA D.S TO ROLE R")
+    preflight = run(estate, "--preflight", "--kind=FunctionSQL")
+    if not is_owner_visible:
+        estate.rewrite_rows = lambda text, rows: [] if "GRANTS ON FUNCTION" in text else rows
+    result = run(estate, f"--out={tmp_path}", "--kind=FunctionSQL")
+    assert (result.exit_code, list(tmp_path.iterdir())) == (1, [])
+    assert "code must keep its owner" in result.stderr
+    assert (preflight.exit_code, "account role" in preflight.stderr) == (1, True)

@@ -904,7 +904,8 @@ spec:
                 maxItems: 500
                 type: array
                 description: Values of unknown properties that objects had right after Freehold created them, as Kind.property=hash.
-                  Such a value is not reported on any object of the kind.
+                  Such a value is not reported on any object of the kind. An entry from another namespace starts with NAMESPACE/,
+                  and applies only there.
               heldSecret:
                 type: string
                 description: Name of the Secret that the freehold.dev/in-use finalizer protects from deletion while it is

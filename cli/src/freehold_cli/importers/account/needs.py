@@ -71,7 +71,7 @@ async def find_needs(scope: ImportScope, details: Details) -> Needs:
         if await why_left_to_administrator(scope, owner):
             continue
         await _add_object(needs, details, kind, listed)
-        if owner and owner.type == "ROLE" and runs_code(kind):
+        if owner and runs_code(kind):
             needs.code.add((owner, kind.name, listed.parts[:-1]))
     await _add_bindings(needs, scope, details)
     for kind in KINDS.values():

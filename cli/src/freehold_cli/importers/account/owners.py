@@ -7,7 +7,6 @@ from dataclasses import dataclass
 
 from freehold.base.sql import Sql
 from freehold.snowflake.access.held import HeldGrant, Principal
-from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
@@ -24,6 +23,8 @@ from freehold_cli.importers.result import PREFLIGHT_ADVICE
 
 # SECURITYADMIN adds little to MANAGE GRANTS, and owns the roles and users of many accounts.
 _NEVER_GRANTED = frozenset(Principal.role((each,)) for each in PRIVILEGED_ROLES - {"SECURITYADMIN"})
+
+CODE_OF_DATABASE_ROLE = "which cannot be a useRole, and code must keep its owner; transfer it to an account role"
 
 
 class NoUsableRole(Exception):
@@ -45,9 +46,7 @@ def needs_warehouse(query: Sql) -> bool:
 
 async def is_administrator(scope: ImportScope, role: Principal) -> bool:
     """Return True for ACCOUNTADMIN, a role of the organization, or a role that inherits one. Freehold asks for none."""
-    if role.type != "ROLE" or role.parts[0] in SYSTEM_ROLES:
-        return role in _NEVER_GRANTED
-    return await scope.roles.inherits(role, _NEVER_GRANTED)
+    return role.type == "ROLE" and await scope.roles.inherits(role, _NEVER_GRANTED)
 
 
 async def why_left_to_administrator(scope: ImportScope, owner: Principal | None) -> str:
@@ -64,6 +63,11 @@ async def role_for_object(
     scope: ImportScope, kind: Kind, target: Target, spec: SnowflakeSpec, owner: Principal | None
 ) -> UseRole:
     """Return the owner if it can read its object, and otherwise Freehold's role. Raise NoUsableRole."""
+    if (owner is None or owner.type != "ROLE") and code_field(kind, spec):
+        # If the object is dropped, Freehold's role would create it again, and the code would run with its privileges.
+        if owner is None:
+            raise NoUsableRole(f"its owner is not visible, and code must keep its owner; {PREFLIGHT_ADVICE}")
+        raise NoUsableRole(f"its owner is database role {owner.name}, {CODE_OF_DATABASE_ROLE}")
     if owner is None:
         return UseRole(kind.system_role or None)
     if scope.provider_user and not await _can_use(scope, owner):

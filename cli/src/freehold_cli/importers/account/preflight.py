@@ -5,19 +5,22 @@ The role inherits the owners, so no object changes its owner. Only an owner of c
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from freehold.base import sql
+from freehold.base.identifiers import qualified_as_needed
 from freehold.base.text import format_names
 from freehold.snowflake.access.held import Principal
 from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.planner.role_script import ScriptGrant
+from freehold.snowflake.tenancy.allowlists import ADMINISTRATOR_ROLES
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.needs import MANAGE_GRANTS, Needs, find_needs
-from freehold_cli.importers.account.owners import is_administrator, why_left_to_administrator
+from freehold_cli.importers.account.owners import CODE_OF_DATABASE_ROLE, is_administrator, why_left_to_administrator
 from freehold_cli.importers.account.read import check_selection
 from freehold_cli.importers.account.roles import container_usage, on_account
 from freehold_cli.importers.account.scope import ImportScope
@@ -26,6 +29,8 @@ from freehold_cli.importers.reader import TAG
 
 _WAREHOUSE = "FREEHOLD"
 _RESOLVE_ALL = on_account("RESOLVE ALL")
+_TEMPLATE_START = re.compile(r"<(?=%)|&(?=\{)|\{(?=[{%#])")
+"""`snow sql` evaluates Jinja templates, even in quotes and comments ("Executing SQL statements" for Snowflake CLI)."""
 
 
 @dataclass(slots=True)
@@ -48,10 +53,23 @@ class Script:
     def grant(self, grant: Grant, purpose: str, grantee: Principal | None = None) -> None:
         """Append the GRANT of a privilege or a role, by default to `role`."""
         statement = sql.sql("GRANT {binding}", binding=sql.name_sql(grant.binding((grantee or self.role).part)))
-        self.statements.append(ScriptGrant(statement, purpose))
+        self.add(statement, purpose)
+
+    def add(self, statement: sql.Sql, purpose: str = "") -> None:
+        """Append a statement, or a problem if escaping or a template could make it name another object."""
+        if statement.text.isprintable() and not _TEMPLATE_START.search(statement.text):
+            self.statements.append(ScriptGrant(statement, purpose))
+        else:
+            self.problems.append(
+                f"the script omits {statement}, because a name has an unprintable character or template syntax; "
+                "rename that object"
+            )
 
     def lines(self) -> Iterator[str]:
         """Yield the comments and statements. A name in a comment can contain a line break, which must be escaped."""
+        return (_TEMPLATE_START.sub(r"\g<0> ", each) for each in self._lines())
+
+    def _lines(self) -> Iterator[str]:
         if self.statements:
             yield f"-- Gives role {self.role.name} what it lacks for this import. Run as ACCOUNTADMIN."
         elif not self.problems:
@@ -93,7 +111,9 @@ async def _plan_grants(scope: ImportScope) -> Script:
     if not sees_all and MANAGE_GRANTS not in privileges:
         privileges[_RESOLVE_ALL] = "to list all objects"
     usage = None
-    if needs.warehouse:
+    if needs.warehouse and (problem := await _why_no_warehouse(scope)):
+        script.problems.append(problem)
+    elif needs.warehouse:
         usage = Grant("USAGE", "WAREHOUSE", (await scope.find_warehouse() or _WAREHOUSE,))
         privileges[usage] = f"for the queries of {format_names(sorted(needs.warehouse))}"
         await _add_warehouse(scope, script, usage.parts[0])
@@ -128,6 +148,10 @@ async def _add_code_owners(scope: ImportScope, script: Script, needs: Needs, war
     """Let each owner of code read its objects, because no other role may manage them. Return the granted privileges."""
     granted = set[tuple[Principal, Grant]]()
     for owner, kind, container in sorted(needs.code):
+        if owner.type != "ROLE":
+            code = f"a {kind} in {qualified_as_needed(container)}"
+            script.problems.append(f"the owner of {code} is database role {owner.name}, {CODE_OF_DATABASE_ROLE}")
+            continue
         wanted = container_usage(container)
         if warehouse and kind in needs.warehouse:
             wanted.append(warehouse)
@@ -156,6 +180,19 @@ async def _will_have_any(scope: ImportScope, script: Script, grants: Iterable[Gr
     return False
 
 
+async def _why_no_warehouse(scope: ImportScope) -> str:
+    """Return a problem if the script would choose a warehouse that a team owns, or an empty string."""
+    if await scope.find_warehouse():
+        return ""
+    for each in await scope.inventory.objects(kind_of("WAREHOUSE")):
+        if each.parts == (_WAREHOUSE,) and each.owner not in (*ADMINISTRATOR_ROLES, *scope.role.parts):
+            return (
+                f"role {each.owner} owns warehouse {_WAREHOUSE}, and could monitor Freehold's queries; choose a "
+                "warehouse with spec.warehouse of the ProviderConfig"
+            )
+    return ""
+
+
 async def _add_warehouse(scope: ImportScope, script: Script, warehouse: str) -> None:
     """Create the warehouse if it does not exist, and make it the user's default if the login has none."""
     name = sql.identifier(warehouse)
@@ -165,10 +202,10 @@ async def _add_warehouse(scope: ImportScope, script: Script, warehouse: str) -> 
             "INITIALLY_SUSPENDED = TRUE",
             name=name,
         )
-        script.statements.append(ScriptGrant(create, "uses credits while it runs"))
+        script.add(create, "uses credits while it runs")
     if not await scope.find_warehouse():
         alter = sql.sql("ALTER USER {user} SET DEFAULT_WAREHOUSE = {name}", user=sql.identifier(scope.user), name=name)
-        script.statements.append(ScriptGrant(alter))
+        script.add(alter)
         script.notes.append(
             f"Then set spec.warehouse to {warehouse} in the ProviderConfig, whose open sessions have none."
         )

@@ -42,11 +42,14 @@ class HarmlessValues:
 
     Attributes:
         ignored: Its `spec.ignoredProperties`, each as `Kind.name` or `name`.
-        initial: Its `status.initialValues`, each as `Kind.name=hash`.
+        initial: Its `status.initialValues`, each as `Kind.name=hash` or `namespace/Kind.name=hash`.
+        tenant: `namespace/` for a resource outside the ProviderConfig's namespace. A tenant can influence the values of
+            its new objects, so they count only in its namespace.
     """
 
     ignored: Collection[str] = ()
     initial: Sequence[str] = ()
+    tenant: str = ""
 
     def ignores(self, kind: Kind, name: str) -> bool:
         return name in self.ignored or f"{kind.name}.{name}" in self.ignored
@@ -54,12 +57,17 @@ class HarmlessValues:
     def count_initial(self, kind: Kind, name: str) -> int:
         """Return the number of initial values that are recorded for a property."""
         prefix = f"{kind.name}.{name}="
-        return sum(each.startswith(prefix) for each in self.initial)
+        return sum(each.startswith((prefix, self.tenant + prefix)) for each in self.initial)
+
+    def is_initial(self, kind: Kind, name: str, value: object) -> bool:
+        """Return True if a new object had the value, in this namespace or in that of the ProviderConfig."""
+        entry = _initial_entry(kind, name, value)
+        return entry in self.initial or self.tenant + entry in self.initial
 
     def with_created(self, kind: Kind, spec: SnowflakeSpec, created: Observation) -> HarmlessValues:
         """Add the unknown values of an object that has just been created from the spec, as far as they fit."""
         added = [
-            _initial_entry(kind, name, value)
+            self.tenant + _initial_entry(kind, name, value)
             for name, value in _unknown_values(kind, spec, created, self)
             if self.count_initial(kind, name) < _MAX_VALUES_PER_PROPERTY
         ]
@@ -112,7 +120,7 @@ def _unknown_values(
     unobserved = (each for each in kind.fields if each.property.sql and each.property.observe is None)
     declared = {property_name(each.property.sql) for each in unobserved if each.value(spec) is not None}
     for name, value in (*_set_cells(kind, observation, harmless), *_own_parameters(kind, observation)):
-        is_harmless = harmless.ignores(kind, name) or _initial_entry(kind, name, value) in harmless.initial
+        is_harmless = harmless.ignores(kind, name) or harmless.is_initial(kind, name, value)
         if name not in declared and not is_harmless:
             yield name, value
 

@@ -292,7 +292,8 @@ class ProviderConfigStatus(Status):
     # Each controller patches this field too.
     initial_values: list[str] | None = Field(default=None, exclude=True, max_length=MAX_INITIAL_VALUES)
     """Values of unknown properties that objects had right after Freehold created them, as Kind.property=hash. Such a
-    value is not reported on any object of the kind.
+    value is not reported on any object of the kind. An entry from another namespace starts with NAMESPACE/, and
+    applies only there.
     """
     held_secret: str | None = None
     """Name of the Secret that the freehold.dev/in-use finalizer protects from deletion while it is needed."""
@@ -367,10 +368,11 @@ def confirmation_error(annotations: Mapping[str, str]) -> str | None:
     return f"annotation {CONFIRMED_UNTIL}: invalid time {text!r}; use RFC 3339, such as {EXAMPLE_TIMESTAMP}"
 
 
-def harmless_values(config: Object) -> HarmlessValues:
-    """Return the values of unknown properties that a ProviderConfig accepts."""
+def harmless_values(config: Object, namespace: str | None) -> HarmlessValues:
+    """Return the values of unknown properties that a ProviderConfig accepts in a namespace. None is its own."""
     ignored, initial = config.spec.get("ignoredProperties"), config.status.get("initialValues")
-    return HarmlessValues(tuple(ignored or ()), tuple(initial or ()))
+    tenant = "" if namespace in (None, config.namespace) else f"{namespace}/"
+    return HarmlessValues(tuple(ignored or ()), tuple(initial or ()), tenant)
 
 
 def is_shared(config: Object) -> bool:

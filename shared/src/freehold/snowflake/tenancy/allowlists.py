@@ -238,8 +238,9 @@ class Permissions:
                 yield RequiredOperation(
                     Operation.USE_PRIVILEGED_ACCESS, path, f"granting or changing Freehold's role {qualified([role])}"
                 )
-            elif adds_privileges and each.verb == "grantTo":
+            elif adds_privileges and each.verb == "grantTo" and each.name not in request.future_owners:
                 # It is usual to grant a team's roles to SYSADMIN, and the team gains nothing from it.
+                # Ownership differs, because the team's code would run with the privileges of its owner.
                 continue
             elif role in ADMINISTRATOR_ROLES or role in self.privileged_roles:
                 description = f"role {qualified([role])}, which has the privileges of an administrator,"

@@ -99,6 +99,13 @@ class AccessRequest:
         return tuple(found)
 
     @cached_property
+    def future_owners(self) -> frozenset[tuple[str, ...]]:
+        """The roles that a RoleAccess makes the owner of future objects. A deletion has none."""
+        if not isinstance(self.spec, RoleAccessSpec) or not self.spec.future_ownership:
+            return frozenset()
+        return frozenset(entry.role for entry in map(parse_entry, self.names) if entry)
+
+    @cached_property
     def objects(self) -> tuple[TouchedObject, ...]:
         """The other objects, once for each verb, with complete names and their namespace class as their type.
 

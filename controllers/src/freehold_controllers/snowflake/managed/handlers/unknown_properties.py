@@ -11,7 +11,6 @@ from functools import partial
 
 from freehold.base.large_inputs import without_blocking
 from freehold.kube.errors import ApiError, Conflict
-from freehold.kube.objects import Object
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.unknown_properties import HarmlessValues, find_unknown, find_unobserved
 from freehold.snowflake.planner.state import ObservedState, ReconcileInput
@@ -30,7 +29,7 @@ class UnknownProperties:
     def __init__(self, ctx: ReconcileContext, managed: ManagedResource) -> None:
         self._deps, self._writer, self._managed = ctx.deps, ctx.writer, managed
         config = ctx.deps.reflectors[PROVIDER_CONFIG.kind].store.get(managed.provider)
-        self._harmless = harmless_values(config or Object({}))
+        self._harmless = harmless_values(config, managed.key.namespace) if config else HarmlessValues()
 
     async def report(self, observed: Observation) -> list[str]:
         """Return the names. Only a deep observation changes the status, so that a resync writes nothing."""
@@ -76,7 +75,7 @@ class UnknownProperties:
     async def _write(self, created: Observation) -> None:
         kube, path, (namespace, name) = self._deps.kube, PROVIDER_CONFIG.path, self._managed.provider
         config = await kube.get(path, name, namespace)
-        stored = harmless_values(config)
+        stored = harmless_values(config, self._managed.key.namespace)
         if (updated := await self._with_created(stored, created)) != stored:
             status = {"initialValues": list(updated.initial)}
             body = {"metadata": {"resourceVersion": config.resource_version}, "status": status}

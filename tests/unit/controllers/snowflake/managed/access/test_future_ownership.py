@@ -132,6 +132,19 @@ def test_future_ownership_needs_the_operation_to_transfer_ownership() -> None:
     assert [each.operation for each in request.operations("R")] == [Operation.TRANSFER_OWNERSHIP]
 
 
+async def test_administrator_becomes_a_future_owner_only_with_privileged_access(rig: AccessRig) -> None:
+    rig.apply_provider_config(allowedOperations=["TransferOwnership"])
+    await rig.synced(owns("TABLE") | {"members": {"roles": ["SYSADMIN"]}})
+    key = rig.access(owns("PROCEDURE", role="SYSADMIN"), "admin")
+    assert await rig.reconcile(key) == []
+    assert "UsePrivilegedAccess" in rig.sync_error(key)
+    rig.apply_provider_config(allowedOperations=["TransferOwnership", "UsePrivilegedAccess"])
+    assert len(await rig.reconcile(key)) == 1
+    rig.apply_provider_config(allowedOperations=["TransferOwnership"])
+    (statement,) = await rig.reconcile(rig.delete(key))
+    assert statement.startswith("REVOKE OWNERSHIP")
+
+
 @pytest.mark.parametrize(
     ("spec", "message"),
     [

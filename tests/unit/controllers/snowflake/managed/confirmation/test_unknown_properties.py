@@ -158,6 +158,30 @@ async def test_value_of_a_new_object_is_harmless_on_others(estate: Estate, value
     assert unknown(estate, await adopt_view(estate)) == expected
 
 
+@pytest.mark.parametrize(
+    ("creator", "adopter", "expected"), [("a", "a", None), ("n", "a", None), ("a", "b", ["tier"]), ("a", "n", ["tier"])]
+)
+async def test_initial_value_of_a_tenant_is_harmless_only_in_its_namespace(
+    estate: Estate, creator: str, adopter: str, expected: object
+) -> None:
+    async def apply(namespace: str, name: str) -> Key:
+        spec = {**ADOPTED, "name": name.upper(), "statement": QUERY, "providerRef": {"namespace": "n"}}
+        estate.kube.put(KINDS["View"].resource.path, name, namespace, metadata={"generation": 1}, spec=spec)
+        await estate.reconcile(key := Key("View", namespace, name))
+        return key
+
+    estate.apply_provider_config(
+        allowedNamespaces=["a", "b"],
+        allowedDatabases=["D"],
+        allowedSchemas=["*"],
+        allowedOperations=["Adopt", "RunSQL"],
+    )
+    add_column(estate, "GOLD")
+    estate.sql(f"CREATE VIEW D.PUBLIC.X AS {QUERY}", "R")
+    assert unknown(estate, await apply(creator, "new")) is None
+    assert unknown(estate, await apply(adopter, "x")) == expected
+
+
 async def test_existing_object_gives_no_initial_values(estate: Estate) -> None:
     add_column(estate, "GOLD")
     estate.sql(f"CREATE VIEW D.PUBLIC.X AS {QUERY}", "R")

@@ -59,3 +59,9 @@ a future owner set on the database does not apply in managed access schemas:
   - {sql: SHOW GRANTS ON SEQUENCE d.s.q, rows: [{privilege: OWNERSHIP, grantee_name: R}, {privilege: USAGE, grantee_name: R2}]}
   - {sql: CREATE SEQUENCE d.public.q}
   - {as: SECURITYADMIN, sql: SHOW GRANTS ON SEQUENCE d.public.q, rows: [{privilege: USAGE, grantee_name: R2}, {privilege: OWNERSHIP, grantee_name: SUPPLIER}]}
+
+# seen: the migrations of Sage-Bionetworks/snowflake, which make such grants in production
+the schema owner itself can own future objects:
+  - CREATE DATABASE d
+  - CREATE SCHEMA d.s WITH MANAGED ACCESS
+  - {sql: GRANT OWNERSHIP ON FUTURE SEQUENCES IN SCHEMA d.s TO ROLE r, effect: [grant OWNERSHIP ON FUTURE SEQUENCE IN SCHEMA D.S TO ROLE R BY R]}

@@ -157,7 +157,9 @@ class GrantOwnership:
 
 
 def _check_subordinate(context: Context, schema: CatalogObject, role: CatalogObject) -> None:
-    """Check that the role is subordinate to the schema owner, as a managed access schema requires."""
+    """Check that the role is the schema owner or subordinate to it, as a managed access schema requires."""
+    if role.id == schema.owner:
+        return
     if schema.owner is None or role.id not in context.catalog.inherited_roles(schema.owner):
         raise errors.unnumbered(
             f"Ownership of objects in managed access schema '{context.format_path(schema)}' can only be transferred to "

@@ -10,8 +10,9 @@ import yaml
 
 from freehold_cli.locations import locate
 from freehold_cli.manifests import read_manifests
+from freehold_devstack.build import conda
 from tests.unit.cli.cluster import CliCluster
-from tests.unit.cli.plan.test_input import API, needs_kubectl, plan, write
+from tests.unit.cli.plan.test_input import API, plan, write
 
 WAREHOUSE = f"""\
 apiVersion: {API}
@@ -279,7 +280,12 @@ patches:
 }
 
 
-@needs_kubectl
+@pytest.fixture
+def kubectl_on_path(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PATH", str(conda.KUBERNETES.ensure() / "bin"))
+
+
+@pytest.mark.usefixtures("kubectl_on_path")
 def test_error_in_the_output_of_kustomize_has_the_line_of_its_input() -> None:
     write(Path(), OVERLAY)
     in_base, in_output, in_patch = locations(errors("-k", "prod"))
@@ -288,7 +294,7 @@ def test_error_in_the_output_of_kustomize_has_the_line_of_its_input() -> None:
     assert in_output.endswith(" prod:7")
 
 
-@needs_kubectl
+@pytest.mark.usefixtures("kubectl_on_path")
 def test_file_that_kustomize_rejects_has_its_line() -> None:
     write(Path(), {**OVERLAY, "base/loading.yaml": f"{WAREHOUSE}  name: AGAIN"})
     assert locations(errors("-k", "prod")) == ["base/loading.yaml:9"]

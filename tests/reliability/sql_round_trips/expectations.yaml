@@ -37,6 +37,9 @@ reported as:
   RECLUSTER SUSPENDED: automatic_clustering
   CONSTRAINTS\.\d\.(deferrable|immediate): deferrability
   CONSTRAINTS\.\d\.(rely|comment|update_rule|delete_rule): constraints.
+  CONSTRAINTS\.\d\.match: constraints.match
+  CHECKS\..*: constraints.check
+  BUNDLES\..*: behavior change bundle
   LAST_REFRESHED_ON: directory
   EXPIRES_AT: days_to_expiry
 
@@ -46,6 +49,8 @@ reported elsewhere:
   'ACCOUNT DEVSTACK: FEATURE_RBAC|ON FUTURE INHERITED .* is missing': FEATURE_RBAC_INHERITED_GRANTS
   'PROVIDED ROLES': no kind manages grants on
   ': TAGS\.': not supported by TagAssociation
+  '^(SECRET|GIT REPOSITORY|IMAGE REPOSITORY|SHARE) .*: TAGS\.': cannot write the tags
+  '^GRANT REFERENCE_USAGE .* is missing': reference_usage
 
 # Differences that are neither fixed nor reported, by reason. Each is a regular expression that is searched in
 # `<object>: <property> is <original>, not <copy>`, `<object> is missing` or `<object> is added`.
@@ -96,10 +101,3 @@ accepted:
     - '^SECRET D.PUBLIC.A is missing .each type has its own properties'
     - '^GRANT USAGE ON ROLE ACCOUNTADMIN TO USER U is missing'
     - '^SCHEMA \w+.PUBLIC: OWNER is'
-  no query of the import shows it, as docs/reference/import.md states:
-    - '^GRANT REFERENCE_USAGE .* is missing'
-    - '^GRANT USAGE ON SEQUENCE D.S.Q TO ROLE R: GRANT OPTION'
-    - '^(MASKING|ROW ACCESS) POLICY .*: ARGUMENTS.\d.type is .(\w+)\(.*, not .\2'
-    - '^(SECRET|GIT REPOSITORY|IMAGE REPOSITORY) .*: TAGS\.'
-    - '^ACCOUNT DEVSTACK: BUNDLES'
-    - '^TABLE .*: CONSTRAINTS.\d.match is'

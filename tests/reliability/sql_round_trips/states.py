@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 
 from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, Catalog, CatalogObject, Grant
 from freehold_devstack.snowflake.engine.engine import Engine
+from freehold_devstack.snowflake.objects.relations.constraints import CHECK, constraints_of, serialize_constraint
 from freehold_devstack.snowflake.sql.parser import format_name
 from tests.devstack.snowflake.sql_cases import CaseRunner, SqlCase, Step
 
@@ -67,8 +68,17 @@ def read_state(catalog: Catalog) -> State:
     for grant in sorted(_grants(catalog), key=lambda each: each.grant_option):
         future = f"FUTURE {grant.future} IN " if grant.future else ""
         key = f"GRANT {grant.privilege} ON {future}{label(catalog, grant.on)} TO {label(catalog, grant.to)}"
-        state[key] = {"GRANT OPTION": grant.grant_option}
+        state[key] = {"GRANT OPTION": grant.grant_option and not _has_managed_access(catalog, grant)}
     return state
+
+
+def _has_managed_access(catalog: Catalog, grant: Grant) -> bool:
+    """Return True for a grant on an object in a managed access schema. Its grant option is not shown and has no effect.
+
+    https://docs.snowflake.com/en/sql-reference/sql/show-grants#usage-notes
+    """
+    parent = catalog[grant.on].parent
+    return parent is not None and bool(catalog[parent].properties.get("MANAGED ACCESS"))
 
 
 def _grants(catalog: Catalog) -> Iterator[Grant]:
@@ -78,7 +88,13 @@ def _grants(catalog: Catalog) -> Iterator[Grant]:
 
 
 def _values(obj: CatalogObject) -> Iterator[tuple[str, object]]:
-    yield from _leaves("", {**obj.properties, "TAGS": obj.tags, "OWNER": obj.owner})
+    # Separate lists, so that a missing check does not move the keys.
+    constraints = [serialize_constraint(each) for each in constraints_of(obj)]
+    checks = [each for each in constraints if each["type"] == CHECK]
+    keys = [each for each in constraints if each["type"] != CHECK]
+    yield from _leaves(
+        "", {**obj.properties, "CONSTRAINTS": keys, "CHECKS": checks, "TAGS": obj.tags, "OWNER": obj.owner}
+    )
     # An empty parameter overrides the inherited value.
     yield from obj.parameters.items()
 

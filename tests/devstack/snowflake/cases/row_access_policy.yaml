@@ -361,3 +361,11 @@ a body that reads a mapping table:
     error: '002003'
     sqlstate: '42S02'
     text: Object 'D.PUBLIC.REGIONS' does not exist or not authorized.
+
+# seen: output of GET_DDL in public repositories
+GET_DDL has the full types of the arguments:
+  - CREATE DATABASE d
+  - CREATE ROW ACCESS POLICY p AS (a INT) RETURNS BOOLEAN -> a > 0
+  - sql: SELECT GET_DDL('POLICY', 'p') AS ddl
+    rows: [{DDL: "create or replace row access policy P as (A NUMBER(38,0)) \nreturns BOOLEAN ->\na > 0\n;"}]
+  - {sql: "SELECT GET_DDL('POLICY', 'q')", error: '002003', sqlstate: '02000', text: does not exist}

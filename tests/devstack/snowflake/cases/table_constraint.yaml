@@ -181,3 +181,15 @@ check constraints:
   - {sql: CREATE OR ALTER TABLE u (a INT TAG (t = 'v')), error: '000002', text: CREATE OR ALTER TABLE with a TAG}
   - {sql: 'CREATE OR ALTER TABLE u (a INT, b INT AS (a + 1))', error: '000002', text: virtual column}
   - {sql: CREATE TABLE u (PRIMARY KEY (a)), error: '001003', text: "unexpected ')'"}
+
+# https://docs.snowflake.com/en/sql-reference/info-schema/check_constraints
+# https://docs.snowflake.com/en/sql-reference/info-schema/referential_constraints
+the Information Schema has checks and match options:
+  - CREATE DATABASE d
+  - CREATE TABLE p (a INT PRIMARY KEY, CONSTRAINT k CHECK (a > 0))
+  - CREATE TABLE c (a INT CONSTRAINT f REFERENCES p MATCH SIMPLE, b INT REFERENCES p (a))
+  - CREATE WAREHOUSE w
+  - sql: SELECT * FROM d.INFORMATION_SCHEMA.CHECK_CONSTRAINTS
+    rows: [{CONSTRAINT_SCHEMA: PUBLIC, CONSTRAINT_TABLE: P, CONSTRAINT_NAME: K, CHECK_CLAUSE: a > 0}]
+  - sql: SELECT * FROM d.INFORMATION_SCHEMA.REFERENTIAL_CONSTRAINTS WHERE match_option <> 'FULL'
+    rows: [{CONSTRAINT_NAME: F, MATCH_OPTION: SIMPLE}]

@@ -24,6 +24,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold_cli.importers import specs
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.objects import kinds_by_listing, reserved_hashes
+from freehold_cli.importers.account.omissions import report_omitted
 from freehold_cli.importers.account.owners import NoUsableRole, role_for_binding, why_left_to_administrator
 from freehold_cli.importers.account.scope import ImportScope, describe, is_relation, is_system_object
 from freehold_cli.importers.account.values import NotConvertible, observed_spec
@@ -158,9 +159,14 @@ class BindingImporter:
         if hashes & scope.claimed.hashes:
             return ImportResult(skipped=(Skipped(source, "already claimed"),))
         spec = {**observed.values, **scope.use_role(role.name)}
+        errors: list[str] = []
+        observation = await self.details.add(kind, found.holder or _ACCOUNT, observation, kind.imports.queries, errors)
+        omitted = {each for each in kind.imports.omitted(observation) if not scope.harmless.ignores(kind, each)}
+        failures = (Skipped(source, each, is_failure=True) for each in observed.left_out)
         return ImportResult(
             (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),),
-            tuple(Skipped(source, each, is_failure=True) for each in observed.left_out),
+            (*failures, *report_omitted(source, omitted)),
+            not_visible=tuple(f"details of {source}: {each}" for each in errors),
         )
 
     async def _is_selected(self, holder: Target | None) -> bool:

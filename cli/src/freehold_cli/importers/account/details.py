@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from freehold.base import sql
@@ -21,6 +21,8 @@ from freehold.snowflake.observer.observer import parse_owner
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.inventory import ListedType, is_rejection
 
+_EXPRESSIONS_PER_SELECT = 100
+
 
 @dataclass(slots=True)
 class Details:
@@ -29,6 +31,7 @@ class Details:
     scope: ImportScope
     _shared: dict[str, asyncio.Task[tuple[Row, ...]]] = field(default_factory=dict)
     _listings: dict[str, asyncio.Task[Mapping[object, list[Row]] | None]] = field(default_factory=dict)
+    _selected: dict[tuple[str, str], asyncio.Task[Mapping[str, Row]]] = field(default_factory=dict)
 
     async def add(
         self, kind: Kind, target: Target, observation: Observation, queries: Iterable[Query], errors: list[str]
@@ -37,7 +40,7 @@ class Details:
         details, broken = dict(observation.details or {}), observation.broken
         for query in {each.name: each for each in queries if each.name not in details}.values():
             try:
-                details[query.name] = await self._read(query, target, observation.row)
+                details[query.name] = await self._read(kind, query, target, observation.row)
             except SnowflakeError as error:
                 if error.number in kind.health.error_codes:
                     broken = f"Snowflake error {error}"
@@ -86,7 +89,7 @@ class Details:
         """Return True if a query need not be sent for the object in a row."""
         return query.empty_for(row) or (bool(query.requires) and not await self._has_any(query.requires))
 
-    async def _read(self, query: Query, target: Target, row: Row) -> tuple[Row, ...]:
+    async def _read(self, kind: Kind, query: Query, target: Target, row: Row) -> tuple[Row, ...]:
         if await self.is_empty(query, row):
             return ()
         if query.listing and query.listing.compared is None:
@@ -95,6 +98,12 @@ class Details:
                 self._listings[statement.text] = asyncio.create_task(self._list(query.listing, statement))
             if (by_object := await self._listings[statement.text]) is not None:
                 return tuple(by_object.get(target.parts[-1], ()))
+        if query.expression:
+            key = kind.name, query.name
+            if key not in self._selected:
+                self._selected[key] = asyncio.create_task(self._select_all(kind, query.name, query.expression))
+            if selected := (await self._selected[key]).get(target.name.text):
+                return (selected,)
         statement = query.build(target)
         if target.binding or statement != query.build(replace(target, parts=(*target.parts[:-1], "OTHER NAME"))):
             return await self.scope.reader.query(statement)
@@ -112,6 +121,22 @@ class Details:
         for row in (rows := await self.shared(statement)):
             by_object[row.get(listing.column)].append(row)
         return by_object if len(rows) < SHOW_ROW_LIMIT and all(by_object) else None
+
+    async def _select_all(self, kind: Kind, column: str, expression: Callable[[Target], Sql]) -> Mapping[str, Row]:
+        """Return a row with the value for each selected object, by name. Those of a rejected SELECT are missing."""
+        listed = await self.scope.listed(ListedType.of(kind), kind.object_type)
+        rows: dict[str, Row] = {}
+        for start in range(0, len(listed), _EXPRESSIONS_PER_SELECT):
+            batch = listed[start : start + _EXPRESSIONS_PER_SELECT]
+            targets = {f"c{index}": kind.target_for(each.name) for index, each in enumerate(batch)}
+            items = (sql.join((expression(each), sql.identifier(alias))) for alias, each in targets.items())
+            try:
+                (row,) = await self.scope.reader.query(sql.sql("SELECT {items}", items=sql.join(items, ", ")))
+            except SnowflakeError as error:
+                _rejection(error)
+                continue
+            rows |= {each.name.text: {column: row[alias]} for alias, each in targets.items()}
+        return rows
 
     async def _has_any(self, types: Iterable[str]) -> bool:
         for each in types:

@@ -125,7 +125,8 @@ async def _add_bindings(needs: Needs, scope: ImportScope, details: Details) -> N
 def _add_lookup(needs: Needs, lookup: Lookup) -> None:
     needs.add_owner(lookup.owner, lookup.subject)
     needs.add_containers([lookup.target.parts[:-1]])
-    if needs_warehouse(lookup.query):
+    queries = (lookup.query, *(each.build(lookup.target) for each in lookup.kind.imports.queries))
+    if any(map(needs_warehouse, queries)):
         needs.warehouse.add(lookup.kind.name)
     for privilege in required_account_privileges(lookup.kind):
         needs.add_filtered(privilege, f"the objects that have {SECURABLES[lookup.search.requires].plural.lower()}")

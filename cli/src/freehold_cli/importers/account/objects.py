@@ -16,6 +16,7 @@ from freehold.snowflake.model.property import Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.unknown_properties import find_unknown, find_unobserved
 from freehold_cli.importers.account.details import Details
+from freehold_cli.importers.account.omissions import report_omitted
 from freehold_cli.importers.account.owners import NoUsableRole, role_for_object, why_left_to_administrator
 from freehold_cli.importers.account.scope import LOGIN_REASON, ImportScope, describe, is_system_object
 from freehold_cli.importers.account.values import (
@@ -215,22 +216,18 @@ class ObjectImporter:
             *["Some fields may be missing, because the role could not read them."] * bool(errors),
         )
         resource = ImportedResource(kind.name, name.parts, spec, notes, source=source)
-        reasons = (*found.left_out, *self._omission_reasons(kind, found, observation))
-        failures = tuple(Skipped(source, each, is_failure=True) for each in reasons)
+        failures = tuple(Skipped(source, each, is_failure=True) for each in found.left_out)
+        failures += tuple(report_omitted(source, self._omitted(kind, found, observation)))
         gaps = ImportResult(skipped=failures, not_visible=not_visible)
         return ImportResult.merge((_with_unknown_properties(resource, unknown), gaps))
 
-    def _omission_reasons(self, kind: Kind, found: ObservedSpec, observation: Observation) -> Iterator[str]:
-        """Yield the reason if the object has, or may have, known properties that the import cannot write."""
+    def _omitted(self, kind: Kind, found: ObservedSpec, observation: Observation) -> set[str]:
+        """Return the known properties that the object has, or may have, and that the import cannot write."""
         harmless = self.scope.harmless
         names = set(find_unobserved(kind, found.spec, observation, harmless, tracked=()))
         names.difference_update(kind.imports.not_needed(found.values))
         names.update(each for each in kind.imports.omitted(observation) if not harmless.ignores(kind, each))
-        if names:
-            yield (
-                f"the import cannot write {', '.join(sorted(names))}. Declare the values that the object has, or list "
-                "these names in the ProviderConfig's ignoredProperties"
-            )
+        return names
 
     def _without_claimed_bindings(
         self, kind: Kind, target: Target, found: ObservedSpec, observation: Observation

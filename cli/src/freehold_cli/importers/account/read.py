@@ -14,6 +14,7 @@ from freehold_cli.importers.account.bindings import BindingImporter
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.needs import describe_filtered, find_needs
 from freehold_cli.importers.account.objects import ObjectImporter, kinds_by_listing
+from freehold_cli.importers.account.omissions import report_bundles, report_unread_bindings
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.grants import read_access
 from freehold_cli.importers.inventory import ListedObject, ListedType
@@ -36,8 +37,11 @@ async def read_account(scope: ImportScope) -> ImportResult:
     await check_selection(scope)
     reader, details = scope.reader, Details(scope)
     objects = ObjectImporter(scope, details)
+    imported = await objects.read()
     results = [
-        await objects.read(),
+        imported,
+        await report_unread_bindings(scope, imported.resources),
+        await report_bundles(scope),
         await BindingImporter(scope, details, objects.reserved).read(),
         await read_access(
             reader,

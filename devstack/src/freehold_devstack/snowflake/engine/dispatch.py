@@ -27,6 +27,7 @@ from freehold_devstack.snowflake.statements.grants import (
 from freehold_devstack.snowflake.statements.select import parse_select
 from freehold_devstack.snowflake.statements.session import parse_parameters, parse_transaction_control, parse_use
 from freehold_devstack.snowflake.statements.show import parse_show, parse_show_parameters
+from freehold_devstack.snowflake.statements.table_functions import is_from_function
 
 _UNSUPPORTED_VERBS = frozenset(
     phrases("CALL, COPY, DECLARE, DELETE, EXECUTE, EXPLAIN, GET, PUT, REMOVE, RM, SET, TRUNCATE, UNSET, UPDATE, WITH")
@@ -126,7 +127,7 @@ def _dispatch_show(parser: Parser, types: TypeRegistry) -> Statement:
 
 
 def _dispatch_select(parser: Parser, _types: TypeRegistry) -> Statement:
-    if not parser.has_ahead("(") and parser.accept("*", "FROM"):
+    if not (parser.has_ahead("(") or is_from_function(parser)) and parser.accept("*", "FROM"):
         return parse_select_all(parser)
     return parse_select(parser)
 

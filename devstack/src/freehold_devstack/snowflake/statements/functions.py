@@ -50,6 +50,8 @@ class TableFunction:
 FUNCTIONS: dict[str, ScalarFunction] = {}
 TABLE_FUNCTIONS: dict[str, TableFunction] = {}
 """The registered table functions, by unqualified name."""
+VIEWS: dict[str, TableFunction] = {}
+"""The views of INFORMATION_SCHEMA, by name. Each is a function of the argument DATABASE."""
 
 
 def register(*functions: ScalarFunction | TableFunction) -> None:

@@ -14,7 +14,7 @@ from freehold_devstack.snowflake.sql.results import Cell, ResultSet
 from freehold_devstack.snowflake.sql.tokens import Token, TokenKind
 from freehold_devstack.snowflake.statements import bundles
 from freehold_devstack.snowflake.statements.functions import FUNCTIONS, ScalarFunction, register
-from freehold_devstack.snowflake.statements.table_functions import parse_select_from_function
+from freehold_devstack.snowflake.statements.table_functions import is_from_function, parse_select_from_function
 
 _TYPED_LITERALS = ("DATE", "TIME", "TIMESTAMP")
 _KEYWORD_LITERALS: Sequence[tuple[str, str, Cell]] = (
@@ -78,7 +78,7 @@ def parse_select(parser: Parser) -> Statement:
     Raises:
         SqlError: 000002 for a query that is valid in Snowflake but that the emulator cannot run.
     """
-    if parser.has_ahead("FROM", "TABLE", "("):
+    if is_from_function(parser):
         return parse_select_from_function(parser)
     try:
         select = _parse_items(parser)

@@ -1,7 +1,9 @@
-"""SELECT from INFORMATION_SCHEMA table functions, with basic filtering and ordering.
+"""SELECT from INFORMATION_SCHEMA table functions and views, with basic filtering and ordering.
 
 `SELECT { * | <column> [[AS] <alias>] [, …] } FROM TABLE([[<database>.]INFORMATION_SCHEMA.]<function>(<arguments>))
-[WHERE <column> { = '<text>' | IS [NOT] NULL } [AND …]] [ORDER BY <column> [ASC | DESC] [, …]]`
+[WHERE <column> { { = | <> } '<text>' | IS [NOT] NULL } [AND …]] [ORDER BY <column> [ASC | DESC] [, …]]`
+
+A view is written as `FROM <database>.INFORMATION_SCHEMA.<view>`.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -13,7 +15,7 @@ from freehold_devstack.snowflake.sql.parser import Name, Parser
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text
 from freehold_devstack.snowflake.sql.tokens import Token, TokenKind
 from freehold_devstack.snowflake.sql.values import Scalar
-from freehold_devstack.snowflake.statements.functions import TABLE_FUNCTIONS, TableFunction
+from freehold_devstack.snowflake.statements.functions import TABLE_FUNCTIONS, VIEWS, TableFunction
 
 INFORMATION_SCHEMA = "INFORMATION_SCHEMA"
 _SNOWFLAKE_DATABASE = "SNOWFLAKE"
@@ -39,14 +41,16 @@ class ColumnRef:
 
 @dataclass(frozen=True)
 class RowFilter:
-    """A WHERE condition: equality with `value`, or IS [NOT] NULL if `value` is None."""
+    """A WHERE condition: = or <> with `value`, or IS [NOT] NULL if `value` is None."""
 
     item: ColumnRef
     value: str | None
     negated: bool = False
 
     def matches(self, cell: Scalar) -> bool:
-        return (cell is not None and cell == self.value) if self.value is not None else (cell is None) != self.negated
+        if self.value is None:
+            return (cell is None) != self.negated
+        return cell is not None and (cell == self.value) != self.negated
 
 
 @dataclass(frozen=True)
@@ -66,7 +70,7 @@ class SelectFromFunction:
 
     def execute(self, context: Context) -> ResultSet:
         self._check_schema(context)
-        function = TABLE_FUNCTIONS[self.function[-1]]
+        function = (TABLE_FUNCTIONS | VIEWS)[self.function[-1]]
         filters = [(_column_index(function, condition.item), condition) for condition in self.conditions]
         keys = [(_column_index(function, item), descending) for item, descending in self.order]
         selected = [column for item in self.items for column in _selected_columns(function, item)]
@@ -116,15 +120,33 @@ def parse_select_from_function(parser: Parser) -> Statement:
             literal, 999999 for arguments that match no signature.
     """
     items = parser.list_of(lambda: _parse_item(parser))
-    parser.expect("FROM", "TABLE", "(")
+    parser.expect("FROM")
+    name, arguments = _parse_call(parser) if parser.accept("TABLE", "(") else _parse_view(parser)
+    conditions = _parse_conditions(parser) if parser.accept("WHERE") else []
+    order = _parse_order(parser) if parser.accept("ORDER", "BY") else []
+    return SelectFromFunction(items, name, arguments, conditions, order)
+
+
+def is_from_function(parser: Parser) -> bool:
+    """Return True if the rest of a SELECT reads a table function or one of the views."""
+    is_view = any(parser.has_ahead(".", INFORMATION_SCHEMA, ".", each) for each in VIEWS)
+    return is_view or parser.has_ahead("FROM", "TABLE", "(")
+
+
+def _parse_view(parser: Parser) -> tuple[Name, dict[str, str | None]]:
+    name = parser.name(parts=3)
+    if name[1:-1] != (INFORMATION_SCHEMA,) or name[-1] not in VIEWS:
+        raise errors.unsupported("SELECT FROM")
+    return name, {"DATABASE": name[0]}
+
+
+def _parse_call(parser: Parser) -> tuple[Name, dict[str, str | None]]:
     name = parser.name(parts=3)
     if name[-1] not in TABLE_FUNCTIONS or (len(name) > 1 and name[-2] != INFORMATION_SCHEMA):
         raise errors.unknown_table_function(".".join(name))
     arguments = _parse_arguments(parser, name[-1])
     parser.expect(")")
-    conditions = _parse_conditions(parser) if parser.accept("WHERE") else []
-    order = _parse_order(parser) if parser.accept("ORDER", "BY") else []
-    return SelectFromFunction(items, name, arguments, conditions, order)
+    return name, arguments
 
 
 def _parse_column(parser: Parser) -> ColumnRef:
@@ -180,6 +202,8 @@ def _parse_conditions(parser: Parser) -> list[RowFilter]:
             negated = parser.accept("NOT")
             parser.expect("NULL")
             conditions.append(RowFilter(column, None, negated))
+        elif parser.accept("<>"):
+            conditions.append(RowFilter(column, parser.string(), negated=True))
         else:
             parser.expect("=")
             conditions.append(RowFilter(column, parser.string()))

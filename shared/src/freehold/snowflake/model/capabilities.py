@@ -64,6 +64,7 @@ class Query:
     `empty_after_create` returns True for a spec whose CREATE leaves the result empty, which saves the query.
     An import saves it if `empty_for` returns True for the SHOW row, or if the account has no object of the types in
     `requires`, which are the words after SHOW.
+    `expression` is set if the query selects only this value, as the column `name`. An import selects many at once.
     """
 
     name: str
@@ -72,6 +73,7 @@ class Query:
     empty_after_create: Callable[[Any], bool] = lambda _spec: False
     empty_for: Callable[[Row], bool] = lambda _row: False
     requires: tuple[str, ...] = ()
+    expression: Callable[[Target], Sql] | None = None
 
     def rows(self, observation: Observation) -> tuple[Row, ...]:
         """Return the result, which is empty if the query was not run."""
@@ -231,12 +233,14 @@ class BindingSearch:
         requires: A type without whose objects there is no binding, such as TAG. It may be the one in `types`.
         query: Builds the query for an object. It also receives a database that has an object of the type `requires`.
         read: Yields the bindings in one row. It also receives the object of the query.
+        unread_types: Further types that can have such bindings. An import reports that it has not read those.
     """
 
     types: Collection[str]
     requires: str = ""
     query: Callable[[Target, str], Sql]
     read: Callable[[Target, Row], Iterable[FoundBinding]]
+    unread_types: Collection[str] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -292,7 +296,7 @@ class ImportOptions:
         omitted: Returns the lowercase names of the properties that the object has, but that an import cannot write.
             It reports them, as it reports the fields that no query shows.
         not_needed: Returns the lowercase keywords of those fields that the object cannot have or no longer needs.
-        queries: Queries that only `adjust` reads.
+        queries: Queries that only `adjust` and `omitted` read. Those of a binding are built for its holder.
         related: Returns more such queries, for other objects that the SHOW row names.
         is_system: Returns True for the SHOW row of an object that Snowflake itself creates.
         is_preferred: Returns False for an object that the kind can adopt, but that another kind describes better.

@@ -16,6 +16,7 @@ from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.unknown_properties import HarmlessValues
 from freehold.snowflake.registry.markers import marker_name
 from freehold_cli.importers import inventory as inventory_module
 from freehold_cli.importers.access.resources import GRANT_KINDS
@@ -49,14 +50,17 @@ def account(*statements: str) -> ReconcilerRig:
     return rig
 
 
-async def read(rig: ReconcilerRig, provider_role: str = "ACCOUNTADMIN", **options: Any) -> ImportResult:
+async def read(
+    rig: ReconcilerRig, provider_role: str = "ACCOUNTADMIN", ignored: Sequence[str] = (), **options: Any
+) -> ImportResult:
     async with rig.client() as client:
         session = replace(ACCOUNT_FACTS, role=rig.role)
         reader = AccountReader(client, SETTINGS.with_role(rig.role), session)
         inventory = Inventory(reader, Progress())
         claimed = await read_claimed(reader, inventory, list(map(parse_claim, rig.claims)), None)
         selection = Selection.parse(**options, known_kinds=KINDS)
-        return await read_account(ImportScope(reader, selection, inventory, Progress(), claimed, provider_role))
+        scope = ImportScope(reader, selection, inventory, Progress(), claimed, provider_role)
+        return await read_account(replace(scope, harmless=HarmlessValues(ignored)))
 
 
 def specs(result: ImportResult) -> dict[str, Mapping[str, Any]]:
@@ -203,6 +207,56 @@ async def test_statements_grow_only_with_the_objects_that_have_details() -> None
     tables = [f"CREATE TABLE D.S.T{number} (A INT)" for number in range(2)]
     assert await count("CREATE SCHEMA D.OTHER", *tables) - await count() == 1
     assert await count(*tables, kinds=["Table"]) - await count(tables[0], kinds=["Table"]) == 2
+
+
+KEYED = "CREATE TABLE D.S.P (A INT PRIMARY KEY)"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("statements", "source", "name"),
+    [
+        ((KEYED, "CREATE TABLE D.PUBLIC.P (A INT CHECK (A > 0))"), "table D.PUBLIC.P", "constraints.check"),
+        (
+            (
+                KEYED,
+                "CREATE TABLE D.S.T (A INT REFERENCES D.S.P MATCH SIMPLE)",
+                "CREATE TABLE D.S.U (A INT REFERENCES D.S.P)",
+            ),
+            "table D.S.T",
+            "constraints.match",
+        ),
+        (("CREATE SHARE E", "CREATE SHARE H", "GRANT USAGE ON DATABASE D TO SHARE H"), "share H", "reference_usage"),
+        (("CREATE TAG D.S.G", "CREATE SHARE E", "CREATE SHARE H"), "share E, share H", "tags"),
+        (("SELECT SYSTEM$ENABLE_BEHAVIOR_CHANGE_BUNDLE('2026_08')",), "the account", "bundle_2026_08"),
+    ],
+)
+async def test_value_that_is_not_written_is_a_failure_unless_it_is_ignored(
+    statements: Sequence[str], source: str, name: str
+) -> None:
+    rig = account(*statements)
+    (failure,) = (await read(rig, kinds=["all"])).failures
+    assert failure.source == source
+    assert name in failure.reason
+    assert not (await read(rig, ignored=[name], kinds=["all"])).failures
+
+
+async def test_key_without_its_table_reports_its_properties() -> None:
+    rig = account(KEYED, "CREATE TABLE D.S.T (A INT REFERENCES D.S.P MATCH SIMPLE DEFERRABLE)")
+    (failure,) = (await read(rig, kinds=["TableConstraint"])).failures
+    assert "cannot write deferrability, match." in failure.reason
+
+
+async def test_constraints_and_policy_arguments_cost_no_statement_for_each_object() -> None:
+    rig = account(
+        *(f"CREATE TABLE D.S.T{each} (A INT)" for each in range(3)),
+        *(f"CREATE ROW ACCESS POLICY D.S.P{each} AS (A NUMBER(9, {each})) RETURNS BOOLEAN -> TRUE" for each in (1, 2)),
+    )
+    found = specs(await read(rig, kinds=["Table", "RowAccessPolicy"]))
+    for each in (1, 2):
+        assert found[f"RowAccessPolicy D.S.P{each}"]["signature"] == [{"name": "A", "type": f"NUMBER(9,{each})"}]
+    for word in ("GET_DDL", "CHECK_CONSTRAINTS", "REFERENTIAL_CONSTRAINTS"):
+        assert sum(word in each for each in rig.queries) == 1
 
 
 async def test_outage_fails_the_import() -> None:

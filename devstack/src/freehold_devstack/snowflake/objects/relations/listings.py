@@ -1,10 +1,10 @@
-"""SHOW COLUMNS and SHOW … KEYS for the tables and views in a scope.
+"""SHOW COLUMNS and SHOW … KEYS for the tables and views in a scope, and the Information Schema views of constraints.
 
 https://docs.snowflake.com/en/sql-reference/sql/show-columns, show-primary-keys
 """
 
 import json
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
 
@@ -12,6 +12,7 @@ from freehold_devstack.snowflake.catalog.model import Context, Statement, Statem
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.relations.columns import RelationColumn, columns_of, format_default
 from freehold_devstack.snowflake.objects.relations.constraints import (
+    CHECK,
     PRIMARY_KEY,
     UNIQUE,
     ForeignKey,
@@ -23,6 +24,7 @@ from freehold_devstack.snowflake.sql.datatypes import DataType
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, number, text, timestamp
 from freehold_devstack.snowflake.sql.values import Scalar
+from freehold_devstack.snowflake.statements.functions import VIEWS, TableFunction
 from freehold_devstack.snowflake.statements.listing import ROW_LIMIT, ShowScope, compile_like, objects_in, resolve_scope
 
 Row = tuple[Scalar, ...]
@@ -229,3 +231,39 @@ SHOWS: tuple[tuple[str, _StatementParser], ...] = (
     *_show_keys("EXPORTED KEYS", _REFERENCE_COLUMNS, _exported_key_rows),
 )
 """SHOW keywords and the parser for the rest of each statement."""
+
+
+# --- Information Schema ---
+
+
+def _in_database(context: Context, arguments: Mapping[str, str]) -> list[CatalogObject]:
+    return _relations_in_scope(context, ShowScope("DATABASE", (arguments["DATABASE"],)), named=True)
+
+
+def _check_rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
+    return [
+        (*context.catalog.path(table), each.name, each.expression)
+        for table in _in_database(context, arguments)
+        for each in constraints_of(table)
+        if each.type == CHECK
+    ]
+
+
+def _referential_rows(context: Context, arguments: Mapping[str, str]) -> list[tuple[str | None, ...]]:
+    return [
+        (*context.catalog.path(table)[:2], each.constraint.name, each.constraint.match)
+        for table in _in_database(context, arguments)
+        for each in foreign_keys(context, table)
+    ]
+
+
+_SCHEMA_COLUMNS = ("CONSTRAINT_CATALOG", "CONSTRAINT_SCHEMA")
+_VIEWS = (
+    TableFunction(
+        "CHECK_CONSTRAINTS", (*_SCHEMA_COLUMNS, "CONSTRAINT_TABLE", "CONSTRAINT_NAME", "CHECK_CLAUSE"), (), _check_rows
+    ),
+    TableFunction(
+        "REFERENTIAL_CONSTRAINTS", (*_SCHEMA_COLUMNS, "CONSTRAINT_NAME", "MATCH_OPTION"), (), _referential_rows
+    ),
+)
+VIEWS.update({each.name: each for each in _VIEWS})

@@ -1,9 +1,10 @@
-"""GET_DDL for functions and procedures: the signature, return type, language or API integration, behavior and body.
+"""GET_DDL for routines and policies: the signature, return type, language or API integration, behavior and body.
 
 https://docs.snowflake.com/en/sql-reference/functions/get_ddl
 """
 
 from freehold_devstack.snowflake.catalog.model import Context
+from freehold_devstack.snowflake.objects.governance.policies import BODY, RETURNS, policy_arguments
 from freehold_devstack.snowflake.objects.routines import external
 from freehold_devstack.snowflake.objects.routines.signature import (
     SignatureArgument,
@@ -13,7 +14,7 @@ from freehold_devstack.snowflake.objects.routines.signature import (
 )
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import data_type
-from freehold_devstack.snowflake.sql.parser import parser_for
+from freehold_devstack.snowflake.sql.parser import format_identifier, parser_for
 from freehold_devstack.snowflake.sql.results import Cell
 from freehold_devstack.snowflake.statements.ddl import parse_target
 from freehold_devstack.snowflake.statements.functions import ScalarFunction
@@ -21,6 +22,8 @@ from freehold_devstack.snowflake.statements.functions import ScalarFunction
 
 def _get_ddl(context: Context, arguments: tuple[Cell, ...]) -> Cell:
     kind, parser = str(arguments[0]).upper(), parser_for(str(arguments[1]))
+    if kind == "POLICY":
+        return _policy_ddl(context, str(arguments[1]))
     if kind not in ("FUNCTION", "PROCEDURE"):
         raise errors.unsupported(f"GET_DDL of the type {kind}")
     target = parse_target(parser, context.types[kind], context.types)
@@ -40,6 +43,17 @@ def _get_ddl(context: Context, arguments: tuple[Cell, ...]) -> Cell:
     body = "" if properties["BODY"] is None else "\nAS '{}'".format(str(properties["BODY"]).replace("'", "''"))
     returns = returns_of(properties).describe_text
     return f"CREATE OR REPLACE {kind} {_quote(routine.name)}({signature})\nRETURNS {returns}\n{clause}{body};"
+
+
+def _policy_ddl(context: Context, name: str) -> str:
+    for kind in ("MASKING POLICY", "ROW ACCESS POLICY"):
+        target = parse_target(parser_for(name), context.types[kind], context.types)
+        if policy := target.lookup(context, "SELECT"):
+            context.require("APPLY", policy)
+            signature = ", ".join(f"{format_identifier(each.name)} {each.type}" for each in policy_arguments(policy))
+            header = f"create or replace {policy.kind.lower()} {format_identifier(policy.name)} as ({signature})"
+            return f"{header} \nreturns {policy.properties[RETURNS]} ->\n{policy.properties[BODY]}\n;"
+    raise context.missing("POLICY", str(target))
 
 
 def _format_argument(argument: SignatureArgument) -> str:

@@ -18,6 +18,7 @@ from freehold.snowflake.model.capabilities import (
     DropBlocker,
     DropOptions,
     Health,
+    ImportOptions,
     ObjectType,
     ShowOptions,
 )
@@ -139,6 +140,12 @@ def _validate(spec: ShareSpec) -> Iterator[str]:
         yield f"spec.accounts: duplicate account {duplicates[0]}"
 
 
+def _omitted(observation: Observation) -> Iterator[str]:
+    # SHOW GRANTS never lists this privilege. A share can have it only after it has a database.
+    if observation.row.get("database_name"):
+        yield "reference_usage"
+
+
 SHARE = ObjectKind(
     spec=ShareSpec,
     irrelevant={"kind", "owner_account", "listing_global_name"},
@@ -168,4 +175,5 @@ SHARE = ObjectKind(
     ),
     rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions requires accounts"),),
     validate=_validate,
+    imports=ImportOptions(omitted=_omitted),
 )

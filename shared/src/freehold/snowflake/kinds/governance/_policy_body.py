@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, Protocol
@@ -14,16 +15,18 @@ from freehold.base import sql
 from freehold.base.identifiers import needs_quotes, repeated
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common.argument_names import (
+    declared_arguments,
     described_arguments,
     described_types,
     quoted_names,
     with_exact_names,
 )
 from freehold.snowflake.model import composite_fields
+from freehold.snowflake.model.capabilities import ImportOptions, Query
 from freehold.snowflake.model.codecs import Codec, DataTypeCodec
 from freehold.snowflake.model.fields import checked, clause
-from freehold.snowflake.model.observation import DESCRIBE_QUERY, describe_column
-from freehold.snowflake.model.property import Change, ClausePosition
+from freehold.snowflake.model.observation import DESCRIBE_QUERY, Observation, describe_column
+from freehold.snowflake.model.property import Change, ClausePosition, Target
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType
 
@@ -163,3 +166,33 @@ def signature_warnings(spec: HasSignature) -> tuple[str, ...]:
         for index, each in enumerate(_arguments(spec))
         if needs_quotes(each.name) and each.name not in quoted
     )
+
+
+def _get_ddl(policy: Target) -> Sql:
+    return sql.sql("GET_DDL('POLICY', {name})", name=sql.literal(policy.name.text))
+
+
+_DDL = Query("ddl", lambda policy: sql.sql("SELECT {ddl} AS DDL", ddl=_get_ddl(policy)), expression=_get_ddl)
+
+
+def _declared_signature(observation: Observation) -> list[dict[str, str]]:
+    """Return the arguments with the length and precision that DESCRIBE omits, or none if GET_DDL is not readable."""
+    with suppress(ValueError):
+        for row in _DDL.rows(observation):
+            return declared_arguments(str(row["ddl"]))
+    return []
+
+
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    arguments = _declared_signature(observation) or values.get("signature")
+    if arguments and values.get("returnDataType") == arguments[0]["type"]:
+        return {"signature": arguments, "returnDataType": None}
+    return {"signature": arguments}
+
+
+def _omitted(observation: Observation) -> Iterator[str]:
+    if not _declared_signature(observation):
+        yield "signature.precision"
+
+
+IMPORTS = ImportOptions(adjust=_imported, omitted=_omitted, queries=(_DDL,))

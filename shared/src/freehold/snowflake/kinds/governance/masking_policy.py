@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 
 import orjson
 
@@ -13,7 +11,7 @@ from freehold.api.text import SqlText, Text
 from freehold.snowflake.kinds.common.policy_references import ATTACHMENT_BLOCKER
 from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.kinds.governance._policy_body import Argument
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, Health, ImportOptions, ObjectType
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOptions, Health, ObjectType
 from freehold.snowflake.model.fields import clause, comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
@@ -69,11 +67,6 @@ def _validate(spec: MaskingPolicySpec) -> tuple[str, ...]:
     return errors
 
 
-def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
-    first = values["signature"][0]["type"] if "signature" in values else None
-    return {"returnDataType": None} if values.get("returnDataType") == first else {}
-
-
 MASKING_POLICY = ObjectKind(
     spec=MaskingPolicySpec,
     irrelevant={"kind"},
@@ -88,5 +81,5 @@ MASKING_POLICY = ObjectKind(
     rules=IN_SCHEMA_RULES,
     validate=_validate,
     warnings=_policy_body.signature_warnings,
-    imports=ImportOptions(adjust=_imported),
+    imports=_policy_body.IMPORTS,
 )

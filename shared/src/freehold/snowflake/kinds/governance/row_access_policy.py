@@ -38,4 +38,5 @@ ROW_ACCESS_POLICY = ObjectKind(
     rules=IN_SCHEMA_RULES,
     validate=_policy_body.signature_errors,
     warnings=_policy_body.signature_warnings,
+    imports=_policy_body.IMPORTS,
 )

@@ -253,10 +253,21 @@ def _found(holder: Target, row: Row) -> Iterator[FoundBinding]:
 
 _REPORTED_TYPES = ("COMPUTE POOL", "FAILOVER GROUP")
 """Further domains of TAG_REFERENCES. An import reports their tags, which this kind cannot set."""
+_UNREAD_TYPES = (
+    "AUTHENTICATION POLICY", "CORTEX SEARCH SERVICE", "GIT REPOSITORY", "IMAGE REPOSITORY", "NOTEBOOK",
+    "PASSWORD POLICY", "SECRET", "SERVICE", "SESSION POLICY", "SHARE",
+)  # fmt: skip
+"""The other types that accept SET TAG. Most are not documented as domains of TAG_REFERENCES."""
 
 # No query that is always up to date lists the objects of a tag.
 _SEARCHES = (
-    BindingSearch(types=(*get_args(TaggableType), *_REPORTED_TYPES), requires="TAG", query=_search_object, read=_found),
+    BindingSearch(
+        types=(*get_args(TaggableType), *_REPORTED_TYPES),
+        requires="TAG",
+        query=_search_object,
+        read=_found,
+        unread_types=_UNREAD_TYPES,
+    ),
     BindingSearch(types=_TABLE_TYPES, requires="TAG", query=_search_columns, read=_found),
 )
 

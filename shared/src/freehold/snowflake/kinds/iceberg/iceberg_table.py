@@ -33,7 +33,6 @@ from freehold.snowflake.kinds.tables.table_columns import DESCRIBED_COLUMNS
 from freehold.snowflake.model.capabilities import (
     Adoption,
     Health,
-    ImportOptions,
     ObjectType,
     Pending,
     Query,
@@ -424,6 +423,7 @@ ICEBERG_TABLE = ObjectKind(
     type=ObjectType("ICEBERG TABLE", Scope.SCHEMA, namespace="TABLE"),
     reservations=TABLE.reservations,
     holds_data=True,
+    recreation_cost=TABLE.recreation_cost,
     harms=harms.TABLE,
     privileges={"MODIFY LOG EVENT LEVEL": "logEventLevel"},
     queries=(
@@ -453,7 +453,5 @@ ICEBERG_TABLE = ObjectKind(
     write_only={"pathLayout": (lambda spec: spec.path_layout, "FLAT")},
     rules=_RULES,
     validate=_validate,
-    imports=ImportOptions(
-        adjust=_imported, omitted=TABLE.imports.omitted, not_needed=_not_needed, related=_catalog_queries
-    ),
+    imports=replace(TABLE.imports, adjust=_imported, not_needed=_not_needed, related=_catalog_queries),
 )

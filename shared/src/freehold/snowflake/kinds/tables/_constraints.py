@@ -246,6 +246,41 @@ def key_properties(observation: Observation) -> Iterator[str]:
                 yield f"constraints.{name}"
 
 
+def _select_checks(table: Target) -> Sql:
+    return sql.sql(
+        "SELECT CONSTRAINT_SCHEMA, CONSTRAINT_TABLE FROM {database}.INFORMATION_SCHEMA.CHECK_CONSTRAINTS",
+        database=sql.identifier(table.parts[0]),
+    )
+
+
+def _select_match_options(table: Target) -> Sql:
+    return sql.sql(
+        "SELECT CONSTRAINT_SCHEMA, CONSTRAINT_NAME FROM {database}.INFORMATION_SCHEMA.REFERENTIAL_CONSTRAINTS "
+        "WHERE MATCH_OPTION <> 'FULL'",
+        database=sql.identifier(table.parts[0]),
+    )
+
+
+_CHECKS, MATCH_OPTIONS = Query("checks", _select_checks), Query("match_options", _select_match_options)
+IMPORT_QUERIES = (_CHECKS, MATCH_OPTIONS)
+"""The queries of `unlisted_properties`. Each is sent once for a database, and needs a warehouse."""
+
+
+def unlisted_properties(observation: Observation) -> Iterator[str]:
+    """Yield the properties of the table's constraints that no SHOW lists."""
+    schema, table = observation.row.get("schema_name"), observation.row.get("name")
+    if any((row["constraint_schema"], row["constraint_table"]) == (schema, table) for row in _CHECKS.rows(observation)):
+        yield "constraints.check"
+    if any(has_match_option(observation, row) for row in KEY_QUERIES["imported_keys"].rows(observation)):
+        yield "constraints.match"
+
+
+def has_match_option(observation: Observation, key: Row) -> bool:
+    """Return True if a row of SHOW ... KEYS is of a foreign key whose MATCH is not the default."""
+    name = key.get("fk_schema_name"), key.get("fk_name")
+    return any((row["constraint_schema"], row["constraint_name"]) == name for row in MATCH_OPTIONS.rows(observation))
+
+
 def _parse_keys(type_: str, rows: Iterable[Row]) -> Iterator[CanonicalConstraint]:
     for name, key_rows in _group_by_name(rows, "constraint_name").items():
         yield CanonicalConstraint(name, type_, tuple(str(row["column_name"]) for row in key_rows))

@@ -251,6 +251,7 @@ def _is_from_another_table(row: Row) -> bool:
 
 def _omitted(observation: Observation) -> Iterator[str]:
     yield from _constraints.key_properties(observation)
+    yield from _constraints.unlisted_properties(observation)
     yield from suspended_reclustering(observation)
 
 
@@ -263,6 +264,7 @@ TABLE = ObjectKind(
     health=Health.unchecked("It only stores rows, and does not run or expire."),
     reservations=(*column_policies.RESERVATIONS, _constraints.RESERVATION),
     holds_data=True,
+    recreation_cost="its data is lost, as are the check constraints, keys and key properties that its spec omits",
     harms=harms.TABLE,
     short_names=("tbl",),
     queries=(
@@ -309,5 +311,5 @@ TABLE = ObjectKind(
     ),
     validate=_validate,
     warnings=_warnings,
-    imports=ImportOptions(omitted=_omitted),
+    imports=ImportOptions(omitted=_omitted, queries=_constraints.IMPORT_QUERIES),
 )

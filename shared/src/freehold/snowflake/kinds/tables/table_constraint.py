@@ -18,7 +18,13 @@ from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, split_exact, split_in_schema
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.tables._constraints import RESERVATION, duplicate_column_errors, key_binding
+from freehold.snowflake.kinds.tables._constraints import (
+    MATCH_OPTIONS,
+    RESERVATION,
+    duplicate_column_errors,
+    has_match_option,
+    key_binding,
+)
 from freehold.snowflake.model.capabilities import (
     BindingSearch,
     BindingStatements,
@@ -345,6 +351,13 @@ def _search(type_: str) -> BindingSearch:
     return BindingSearch(types=("SCHEMA",), query=lambda schema, _database: listing.build(schema.parts), read=read)
 
 
+def _omitted(observation: Observation) -> Iterator[str]:
+    if has_match_option(observation, observation.row):
+        yield "match"
+    if observation.row.get("deferrability") not in (None, "NOT DEFERRABLE"):
+        yield "deferrability"
+
+
 TABLE_CONSTRAINT = BindingKind(
     spec=TableConstraintSpec,
     domain=Domain.SCHEMA,
@@ -390,5 +403,7 @@ TABLE_CONSTRAINT = BindingKind(
     ),
     validate=_validate,
     warnings=_warnings,
-    imports=ImportOptions(searches=tuple(map(_search, _SHOW_KEYWORDS)), on_request=True),
+    imports=ImportOptions(
+        searches=tuple(map(_search, _SHOW_KEYWORDS)), omitted=_omitted, queries=(MATCH_OPTIONS,), on_request=True
+    ),
 )

@@ -166,7 +166,7 @@ async def admit_change(
     if request.old and only_pauses(_with_defaults(request), _with_defaults(request.old)):
         return []
     if message := await _privileged_role_denial(subject):
-        findings.insert(0, warning(f"denied unless the installation allows the role: {message}"))
+        findings.insert(0, warning(message))
     return findings
 
 
@@ -188,7 +188,7 @@ async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None
         if denied:
             return
     if message := await _privileged_role_denial(subject):
-        yield AdmissionFinding(CheckResult.UNKNOWN, f"denied unless the installation allows the role: {message}")
+        yield AdmissionFinding(CheckResult.UNKNOWN, message)
     findings = await admit(subject if old else request, store, dry_run=True)
     if stored and isinstance(subject.kind, Kind) and not any(each.blocks for each in findings):
         findings += [each async for each in _stale_claims(store, subject)]
@@ -199,11 +199,16 @@ async def _explain(store: ClaimStore, subject: AnySubject, stored: Object | None
 
 
 async def _privileged_role_denial(subject: AnySubject) -> str:
-    """Return the denial by an installation that allows no privileged role, or an empty string."""
+    """Return a note with the denial by an installation that allows no privileged role, or an empty string."""
     if not isinstance(subject.spec, SnowflakeSpec) or spec_error(subject):
         return ""
     finding = await reference_error(replace(subject, policy=replace(subject.policy, privileged_roles=frozenset())))
-    return finding.message if finding and finding.cause == Reason.PRIVILEGED_ROLE_NOT_ALLOWED else ""
+    if finding is None or finding.cause != Reason.PRIVILEGED_ROLE_NOT_ALLOWED:
+        return ""
+    return (
+        "denied unless the installation allows the role, which this command cannot check. "
+        f"The denial would be: {finding.message}"
+    )
 
 
 def _with_defaults(subject: AnySubject) -> Object:

@@ -138,3 +138,28 @@ async def test_reconciler_checks_a_large_spec_outside_the_event_loop(monkeypatch
         await context.ManagedResource.load(resource, KINDS["View"])
     (thread,) = threads
     assert thread is not threading.current_thread()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [
+        ("View", {**IN_SCHEMA, "statement": f"SELECT '{'x' * 103_000}'"}),
+        ("RoleAccess", {"roleName": "TEAM", "members": {"users": [f"U{each}" for each in range(101)]}}),
+        (
+            "Table",
+            {
+                **IN_SCHEMA,
+                "columns": [
+                    {"name": f"C{each}", "type": "INT", "maskingPolicy": {"policy": "D.S.P"}} for each in range(33)
+                ],
+            },
+        ),
+    ],
+)
+async def test_adoption_gets_no_warning_about_its_size(kind: str, spec: dict[str, Any]) -> None:
+    adoption = {**spec, "managementPolicies": {"adoptionPolicy": "adopt"}}
+    results = [await AdmissionEnv().submit(kind, "a", "x", each, dry_run=True) for each in (spec, adoption)]
+    assert [(each.outcome, len(each.warnings)) for each in results] == [(Outcome.ALLOWED, 1), (Outcome.ALLOWED, 0)], (
+        results
+    )

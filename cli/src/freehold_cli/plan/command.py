@@ -11,7 +11,7 @@ from typing import Any
 import typer
 from pydantic import ValidationError
 
-from freehold.admission.checks import annotation_warnings
+from freehold.admission.checks import annotation_warnings, spec_warnings
 from freehold.admission.subject import SnowflakeSubject, Subject
 from freehold.admission.validate import spec_error
 from freehold.api.common import ResourceRef
@@ -61,25 +61,30 @@ def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
             if spec.management_policies.observe_only:
                 entries.append(PlanEntry(key, "", PlanAction.NONE))
                 continue
-            _check_offline(Subject(kind, Object(dict(manifest)), spec), key.namespace, by_key)
-            statements, notes = creation_script(kind, spec, key.namespace, partial(_referenced_spec, valid))
+            subject = Subject(kind, Object(dict(manifest)), spec)
+            _check_offline(subject, key.namespace, by_key)
+            statements, omissions = creation_script(kind, spec, key.namespace, partial(_referenced_spec, valid))
         except (InvalidManifest, InvalidName, LookupError, ValidationError) as error:
             entries.append(deny(manifest, error_messages(error)))
             continue
         texts = tuple(each.for_review for each in statements)
-        warnings = (*annotation_warnings(kind.resource.path, Object(dict(manifest))), *notes)
-        entries.append(PlanEntry(key, "", PlanAction.CREATE, statements=texts, notes=warnings))
+        warnings = tuple(annotation_warnings(kind.resource.path, subject.resource))
+        warnings += tuple(each.message for each in spec_warnings(subject))
+        entries.append(
+            PlanEntry(key, "", PlanAction.CREATE, statements=texts, reason="; ".join(omissions), notes=warnings)
+        )
     return entries
 
 
 def _print_script(entries: Sequence[PlanEntry]) -> None:
-    """Print the statements of an offline plan, and everything else to standard error."""
+    """Print the statements of an offline plan with comments, and its errors and warnings to standard error."""
     for entry in entries:
         if entry.action is PlanAction.DENY:
             for each in entry.errors:
                 console.error(str(each._replace(message=f"{entry.resource}: {each.message}")))
         elif entry.action.is_change:
-            console.out.print(console.escape_unprintable(f"-- {entry.resource}"), style="dim", markup=False)
+            for line in (entry.resource, *entry.details):
+                console.out.print(console.escape_unprintable(f"-- {line}"), style="dim", markup=False)
         for statement in entry.statements:
             typer.echo(format_statement(statement, indent=""))
         for note in entry.notes:

@@ -136,20 +136,8 @@ def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:
     kind, spec = subject.kind, subject.spec
     if isinstance(kind, CustomKind):
         yield from map(warning, (*(name_warnings(spec) if kind.uses_provider else ()), *kind.warnings(spec)))
-    elif not _describes_existing_object(subject):
+    elif not subject.describes_existing_object:
         yield from map(warning, diff.spec_warnings(kind, spec))
-
-
-def _describes_existing_object(subject: SnowflakeSubject) -> bool:
-    """Return True if a request adopts or observes an object, or changes only the policies of such a resource.
-
-    Its names and settings are then those in Snowflake, and not a mistake.
-    """
-    old = subject.old or subject
-    if subject.spec.management_policies.expects_new_object and old.spec.management_policies.expects_new_object:
-        return False
-    policies = {"deletion_policy": old.spec.deletion_policy, "management_policies": old.spec.management_policies}
-    return dict(subject.spec) | policies == dict(old.spec)
 
 
 def change_warnings(kind: Kind, resource: Object) -> tuple[str, ...]:

@@ -63,7 +63,8 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
     requested = [new_claim(each, account.name, subject.holder) for each in identities]
     if claims.time_limited and len(requested) > MAX_ADMITTED_CLAIMS:
         requested = sorted(requested, key=lambda each: each.name)[:MAX_ADMITTED_CLAIMS]
-        yield warning(_PARTLY_CHECKED)
+        if not subject.describes_existing_object:
+            yield warning(_PARTLY_CHECKED)
     extra, deferred = await _new_reservations(subject, account, claims)
     if not (requested or extra or deferred):
         return
@@ -75,7 +76,7 @@ async def claims_acquired(subject: Subject[Any, Any], claims: Claims) -> AsyncIt
         if each.claim.name in own or not (isinstance(each, Acquired) or reported):
             reported = reported or not isinstance(each, Acquired)
             yield _claim_finding(subject, each)
-    if deferred and not reported:
+    if deferred and not reported and not subject.describes_existing_object:
         yield warning(_DEFERRED)
 
 

@@ -128,6 +128,20 @@ class Subject(Generic[K, S]):
         """The resource as a claim holder."""
         return Holder.of(self.kind.resource.path, self.resource)
 
+    @property
+    def describes_existing_object(self) -> bool:
+        """True if the request adopts or observes a Snowflake object, or changes only the policies of such a resource.
+
+        Its names, settings and size are then those in Snowflake, and get no warning.
+        """
+        new, old = self.spec, (self.old or self).spec
+        if not (isinstance(new, SnowflakeSpec) and isinstance(old, SnowflakeSpec)):
+            return False
+        if new.management_policies.expects_new_object and old.management_policies.expects_new_object:
+            return False
+        policies = {"deletion_policy": old.deletion_policy, "management_policies": old.management_policies}
+        return dict(new) | policies == dict(old)
+
     def errors(self, validate: Callable[[K, S], Iterable[str]]) -> tuple[str, ...]:
         """Return the messages of a pure function of the kind and spec. It runs once for all checks."""
         if validate not in self._results:

@@ -121,14 +121,16 @@ CLAIM_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
 async def admit(subject: AnySubject, store: ClaimStore, *, dry_run: bool, defer_large: bool = False) -> list[Finding]:
     """Run all checks, acquiring the claims last. Only the last finding can block. A dry run writes nothing.
 
-    With `defer_large`, a warning replaces the costly checks of a large spec, and most of its reservations.
+    With `defer_large`, the costly checks of a large spec and most of its reservations are left to the reconciler.
     """
     if denials := await _check_async(PERMISSION_CHECKS, subject, advisory=True):
         return denials
     deferred = defer_large and _is_deferrable(subject)
     if deferred:
         cheap = (each for each in SPEC_CHECKS if not each.costly)
-        findings = [warning(DEFERRED), *_check_spec(cheap, subject, advisory=True)]
+        findings = list(_check_spec(cheap, subject, advisory=True))
+        if not subject.describes_existing_object:
+            findings.insert(0, warning(DEFERRED))
     else:
         findings = list(_check_spec(SPEC_CHECKS, subject, advisory=True))
     failed = {each.check for each in findings}

@@ -13,7 +13,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.planner.diff import spec_warnings
 from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.planner.grants.statements import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
@@ -25,25 +24,25 @@ SpecFinder = Callable[[ResourceRef], SnowflakeSpec]
 
 
 def creation_script(kind: Kind, spec: SnowflakeSpec, namespace: str, find: SpecFinder) -> tuple[list[Sql], list[str]]:
-    """Return the statements for a valid spec, and any warnings. Raises InvalidName."""
+    """Return the statements for a valid spec, and a sentence for each part that they omit. Raises InvalidName."""
     references = {
         each.field: _resolve(KINDS[each.kind].resolve_name_parts(find(each), each.namespace, KINDS), find)
         for each in find_references(spec, namespace)
     }
-    resolved_spec, warnings = with_resolved_names(spec, references), list(spec_warnings(kind, spec))
+    resolved_spec, omissions = with_resolved_names(spec, references), list[str]()
     names = _resolve(kind.resolve_names(spec, namespace, KINDS), find)
     if kind.is_grant_rule:
         rules = [each for each in names if isinstance(each, Binding)]
         if any(each.is_pattern and not each.only_later for rule in rules for each in parse_rule(rule)[1]):
-            warnings.append("a pattern also gets grants on the objects that it matches, which are not known offline")
-        return list(offline_statements(rules, grant_option=bool(getattr(spec, "with_grant_option", None)))), warnings
+            omissions.append("a pattern also gets grants on the objects that it matches, which are not known offline")
+        return list(offline_statements(rules, grant_option=bool(getattr(spec, "with_grant_option", None)))), omissions
     statements: list[Sql] = []
     for name in names:
         if scope := parse_bulk_transfer(name):
-            warnings.append(f"{name} is granted on each object separately; list the objects with {scope.query()}")
+            omissions.append(f"{name} is granted on each object separately; list the objects with {scope.query()}")
         else:
             statements += plan_create(kind, kind.target_for(name), resolved_spec)
-    return statements, warnings
+    return statements, omissions
 
 
 def _resolve(resolution: Generator[ResourceRef, SnowflakeSpec, T], find: SpecFinder) -> T:

@@ -11,12 +11,14 @@ from typing import Any
 
 import pytest
 import yaml
+from typer.testing import CliRunner
 
 from freehold.admission.result import Severity
 from freehold.catalog.resolve import claim_store
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli.explanation import admit_change
+from freehold_cli.main import app
 from freehold_cli.plan.output import Plan
 from freehold_cli.plan.review.summary import Review
 from freehold_devstack.build import conda
@@ -80,6 +82,15 @@ async def test_adoption_and_removal_of_the_component_have_no_warnings(estate: Es
     plan = await estate.whole_plan(specs_of(tmp_path))
     headline = f"no changes; deletionPolicy Orphan is removed from {len(specs)} resources"
     assert (Review(plan).headline, notes(plan)) == (headline, [])
+
+
+@pytest.mark.usefixtures("estate")
+def test_offline_plan_has_no_warnings_and_comments_on_the_grants_that_it_omits(tmp_path: Path) -> None:
+    result = CliRunner().invoke(app, ["plan", "--offline", "-k", str(tmp_path)])
+    assert (result.exit_code, result.stderr) == (0, "")
+    assert (
+        "\n-- a pattern also gets grants on the objects that it matches, which are not known offline\n" in result.stdout
+    )
 
 
 async def test_plan_warns_of_the_name_of_an_object_that_an_adoption_would_create(estate: Estate) -> None:

@@ -254,10 +254,11 @@ def _document(entry: _Entry, node: Node, linker: Linker, options: RenderOptions)
         short = linker.link(node, entry.spec, specs.written_values(entry.spec, keep_defaults=resource.keeps_defaults))
         specs.parse_spec(kind, short)
         values = short
-    remark = (
-        "It is not read while the resource only observes" if options.observe else "Create it with the current value"
-    )
-    notes = (*resource.notes, *(f"Needs {each}. {remark}." for each in find_secret_references(entry.spec)))
+    notes = list(resource.notes)
+    if options.observe:  # otherwise the summary lists the Secrets
+        notes += (
+            f"{each} is not read while the resource only observes." for each in find_secret_references(entry.spec)
+        )
     manifest = {
         "apiVersion": kind.resource.path.api_version,
         "kind": kind.name,

@@ -9,6 +9,8 @@ import re
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+import yaml
+
 from freehold.api.resource import SNOWFLAKE_GROUP
 from freehold_cli.locations import Manifest
 
@@ -20,6 +22,7 @@ spec:
   deletionPolicy: Orphan
   managementPolicies: {adoptionPolicy: adopt}
 """
+_SETTINGS: Mapping[str, Any] = yaml.safe_load(_PATCH)["spec"]
 
 
 def build_component(kinds: Iterable[str]) -> dict[str, Any]:
@@ -54,5 +57,5 @@ def apply_component(manifest: Manifest, kinds: Collection[str]) -> Manifest:
 
 def with_settings(spec: Mapping[str, Any]) -> dict[str, Any]:
     """Return a spec with the settings of the component. Its other management policies are kept."""
-    policies = {**(spec.get("managementPolicies") or {}), "adoptionPolicy": "adopt"}
-    return {**spec, "deletionPolicy": "Orphan", "managementPolicies": policies}
+    policies = {**(spec.get("managementPolicies") or {}), **_SETTINGS["managementPolicies"]}
+    return {**spec, **_SETTINGS, "managementPolicies": policies}

@@ -102,10 +102,10 @@ def test_references_never_form_a_cycle() -> None:
     assert ["finalizeRef" in each["spec"] for each in manifests(*pair)] == [True, False]
 
 
-def test_a_required_secret_becomes_a_reference_with_a_note() -> None:
+def test_a_required_secret_becomes_a_reference_that_the_summary_lists() -> None:
     folder = render_folder(ImportResult(ESTATE), RenderOptions())
     assert folder.secrets == {"sales.raw-data.key.secret": ("secret-string",)}
-    assert "# Needs Secret sales.raw-data.key.secret, key secret-string." in folder.files["databases.yaml"]
+    assert folder.files["databases.yaml"].count("sales.raw-data.key.secret") == 1
 
 
 def test_requirements_are_the_entries_that_a_closed_provider_config_lacks() -> None:

@@ -9,14 +9,12 @@ from typing import Any, TypeVar
 
 from freehold.base.concurrency import run_concurrently
 from freehold.snowflake.access.held import PUBLIC, HeldGrant, Principal
-from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, OWNERSHIP, Grant
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.reader import AccountReader
 
 K = TypeVar("K")
 V = TypeVar("V")
-
-_CONTAINERS = ("DATABASE", "SCHEMA")
 
 
 def on_account(privilege: str) -> Grant:
@@ -26,7 +24,9 @@ def on_account(privilege: str) -> Grant:
 
 def container_usage(container: tuple[str, ...]) -> list[Grant]:
     """Return the privileges that resolve a name in a database or schema. The account, (), needs none."""
-    return [Grant("USAGE", each, container[:depth]) for depth, each in enumerate(_CONTAINERS[: len(container)], 1)]
+    return [
+        Grant("USAGE", each, container[:depth]) for depth, each in enumerate(CONTAINER_TYPES[1 : len(container) + 1], 1)
+    ]
 
 
 def _once(read: Callable[[K], Coroutine[Any, Any, V]]) -> Callable[[K], Awaitable[V]]:
@@ -74,7 +74,7 @@ class RoleGrants:
 
     async def _holders(self, grant: Grant) -> frozenset[Principal]:
         grants = await self._grants_on(grant._replace(privilege=""))
-        if grant.type not in _CONTAINERS:
+        if grant.type not in CONTAINER_TYPES[1:]:
             grants = [each for each in grants if each.grant.privilege in (grant.privilege, OWNERSHIP)]
         return frozenset(each.grantee for each in grants)
 

@@ -46,6 +46,7 @@ async def adopt(kind: str, *statements: str, without: str = "") -> tuple[Estate,
         ("Warehouse", "WAREHOUSE W", "WAREHOUSE_SIZE = X4LARGE", "XSMALL"),
         ("Warehouse", "WAREHOUSE W", "AUTO_SUSPEND = 0", "AUTO_SUSPEND = 600"),
         ("User", "USER ANN", "LOGIN_NAME = 'EVE'", "LOGIN_NAME = 'ANN'"),
+        ("NetworkPolicy", "NETWORK POLICY P", "BLOCKED_IP_LIST = ('192.0.2.1')", "BLOCKED_IP_LIST = ()"),
         ("PasswordPolicy", "PASSWORD POLICY D.PUBLIC.P", "PASSWORD_MIN_LENGTH = 8", "PASSWORD_MIN_LENGTH = 14"),
     ],
 )
@@ -57,6 +58,14 @@ async def test_default_that_decides_cost_or_login_is_restored(
     estate.stored(key)["metadata"]["annotations"] = {RECONCILE_NOW: "1"}
     (statement,) = await estate.reconcile(key)
     assert restored in statement
+
+
+async def test_address_that_is_added_to_an_empty_network_rule_is_removed() -> None:
+    estate, key = await adopt("NetworkRule", "CREATE NETWORK RULE N TYPE = IPV4 MODE = INGRESS VALUE_LIST = ()")
+    estate.sql("ALTER NETWORK RULE D.PUBLIC.N SET VALUE_LIST = ('0.0.0.0/0')", "R")
+    estate.stored(key)["metadata"]["annotations"] = {RECONCILE_NOW: "1"}
+    await estate.reconcile(key)
+    assert not estate.sql("DESCRIBE NETWORK RULE D.PUBLIC.N", "R")[0]["value_list"]
 
 
 def test_default_is_written_if_the_plan_reports_its_change_as_a_cost() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from functools import partial
 from ipaddress import IPv4Network
 from typing import Annotated, Any
@@ -17,7 +17,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, split, split_exact, split_in_schema, split_name_list
 from freehold.base.sql import Sql
-from freehold.snowflake.model.capabilities import AlterOptions, Health, ImportOptions, ObjectType, Query, ShowOptions
+from freehold.snowflake.model.capabilities import AlterOptions, Health, ObjectType, Query, ShowOptions
 from freehold.snowflake.model.codecs import Codec, StringSet
 from freehold.snowflake.model.fields import comment, object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -95,6 +95,7 @@ def _addresses_field(prefix: str, check: Callable[[str], object]) -> Any:
         codec=_AddressesCodec(),
         reset=set_to(()),
         details=(_DETAIL,),
+        decides="login",
         check=check,
         alias=f"{prefix.lower()}IPList",
         max_length=_MAX_ADDRESSES,
@@ -109,6 +110,7 @@ def _rules_field(prefix: str) -> Any:
         codec=_RulesCodec(),
         reset=set_to(()),
         details=(_DETAIL,),
+        decides="login",
         check=split_in_schema,
         max_length=_MAX_RULES,
     )
@@ -163,11 +165,6 @@ def _warnings(spec: NetworkPolicySpec) -> Iterator[str]:
         yield "the allow-lists are empty, so users with this policy cannot log in"
 
 
-def _imported(_observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
-    """Confirm a policy that has no allow-list."""
-    return {} if values.keys() & {"allowedIPList", "allowedNetworkRuleList"} else {"allowedIPList": []}
-
-
 _IRRELEVANT = frozenset({
     "entries_in_allowed_ip_list", "entries_in_blocked_ip_list", "entries_in_allowed_network_rules",
     "entries_in_blocked_network_rules",
@@ -194,5 +191,4 @@ NETWORK_POLICY = ObjectKind(
     ),
     validate=_validate,
     warnings=_warnings,
-    imports=ImportOptions(adjust=_imported),
 )

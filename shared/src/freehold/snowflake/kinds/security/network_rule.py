@@ -151,7 +151,14 @@ class NetworkRuleSpec(InSchemaSpec):
             ]
         ]
         | None
-    ) = prop("VALUE_LIST", observe=_observe_values, codec=_ValuesCodec(), details=("values",), max_length=10_000)
+    ) = prop(
+        "VALUE_LIST",
+        observe=_observe_values,
+        codec=_ValuesCodec(),
+        details=("values",),
+        max_length=10_000,
+        decides="login",
+    )
     """Network identifiers in the format of the type, such as 10.0.0.0/8 or example.com:443. Order is ignored."""
     mode: Literal[
         "INGRESS", "INTERNAL_STAGE", "EGRESS", "POSTGRES_INGRESS", "POSTGRES_EGRESS", "SNOWFLAKE_MANAGED_STORAGE_VOLUME"

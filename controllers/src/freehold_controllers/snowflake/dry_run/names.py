@@ -108,8 +108,15 @@ class NameLookup:
             return removed
         for level in _levels(object_type, parts):
             if missing := await self._find_in_container(observer, *level):
-                return missing
+                return await self._prove_with_provider(observer, missing)
         return None
+
+    async def _prove_with_provider(self, observer: Observer, missing: Missing) -> Missing:
+        """Mark the absence as proved if the ProviderConfig's role sees all objects, and does not find it either."""
+        if missing.is_proved or (provider := await observer.as_provider()) is None:
+            return missing
+        also_missing = await self._find_in_container(provider, missing.type, missing.parts)
+        return replace(missing, is_proved=also_missing is not None and also_missing.is_proved)
 
     async def _find_in_container(self, observer: Observer, object_type: str, parts: Parts) -> Missing | None:
         changes = self._dry_run.changes(observer.settings)

@@ -1,4 +1,4 @@
-"""The search for the objects that a change would harm. It finds only those that the role can see."""
+"""The search for the objects that a change would harm. It finds only visible ones."""
 
 from __future__ import annotations
 
@@ -25,6 +25,14 @@ async def find_dependents(observer: Observer, harms: Iterable[Harm], may_name: M
         SnowflakeError: A listing failed, and a retry may succeed.
     """
     types = list(dict.fromkeys(each.dependents for each in harms))
+    found = await _search(observer, types, may_name)
+    # The ProviderConfig's role sees more objects, but the definition of a secure one is shown only to its owner.
+    if types and (provider := await observer.as_provider()):
+        found |= await _search(provider, types, may_name)
+    return found
+
+
+async def _search(observer: Observer, types: Sequence[Dependents], may_name: MayName) -> dict[Dependents, str]:
     found = {}
     for each, rows in zip(types, await run_listings(observer, [each.listing for each in types]), strict=True):
         if isinstance(rows, SnowflakeError):

@@ -95,3 +95,22 @@ async def test_hidden_function_is_looked_up_with_its_arguments() -> None:
     estate.sql("DROP FUNCTION D.PUBLIC.F(INT)")
     await estate.reconcile(key)
     assert not estate.stored(key), estate.sync_error(key)
+
+
+async def test_dependent_that_is_hidden_from_the_role_is_named() -> None:
+    estate, _ = await create("Warehouse")
+    spec = {"databaseName": "D", "schemaName": "PUBLIC", "name": "V", "statement": "SELECT A FROM D.PUBLIC.T"}
+    await estate.reconcile(key := estate.apply("View", "v", {**spec, "useRole": "TEAM"}))
+    estate.sql("CREATE DATABASE HIDDEN")
+    estate.sql("CREATE STREAM HIDDEN.PUBLIC.S ON VIEW D.PUBLIC.V")
+    assert not await estate.reconcile(estate.edit(key, statement="SELECT A FROM D.PUBLIC.T WHERE A > 0"))
+    assert "HIDDEN.PUBLIC.S" in estate.sync_error(key)
+
+
+@pytest.mark.parametrize(("warehouse", "is_proved"), [("TYPO", True), ("HIDDEN", False)])
+async def test_plan_tells_a_missing_name_from_a_hidden_one(warehouse: str, is_proved: bool) -> None:
+    estate, _ = await create("Warehouse")
+    estate.sql("CREATE WAREHOUSE HIDDEN")
+    task = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X", "sqlStatement": "SELECT 1", "useRole": "TEAM"}
+    plan = await estate.whole_plan({Key("Task", "n", "t"): {**task, "warehouseName": warehouse}})
+    assert any(f'"{warehouse}" does not exist; create it' in each.reason for each in plan.entries) is is_proved

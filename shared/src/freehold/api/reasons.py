@@ -94,8 +94,8 @@ class Reason(StrEnum):
     another sequence on those columns.
     """
     OWNERSHIP_NOT_VERIFIED = "OwnershipNotVerified"
-    """The role does not own the adopted object, so `spec.access` has no effect. Remedy: Transfer the ownership to the
-    role, or grant the owner role to it.
+    """The role does not own the adopted object, so `spec.access` has no effect. Remedy: Use a role that owns it, or
+    that inherits its owner.
     """
     OWNER_MISMATCH = "OwnerMismatch"
     """A GrantOwnership transfers an object to a role other than the `useRole` of the resource that manages it. Remedy:
@@ -121,8 +121,8 @@ class Reason(StrEnum):
     set `managementPolicies.adoptionPolicy: adopt`. If you drop or revoke it instead, `freehold.dev/reconcile-now`
     retries at once."""
     OWNED_BY_ANOTHER_ROLE = "OwnedByAnotherRole"
-    """The new object is owned by another role, usually because of a future OWNERSHIP grant. Remedy: Grant its
-    ownership, or the owner role, to Freehold's role."""
+    """The new object is owned by another role, usually because of a future OWNERSHIP grant. Remedy: Use a role
+    that inherits the owner, or run the statement in the message."""
     OWNED_BY_ANOTHER_INSTALLATION = "OwnedByAnotherInstallation"
     """The registry has another installation's marker for the object, or one that cannot be read. Remedy: Choose another
     name, or run `freehold claims takeover` if this cluster replaces the other one."""

@@ -23,7 +23,6 @@ from functools import partial
 from typing import Literal, TypeVar
 
 from freehold.api.reasons import Blocked, Reason
-from freehold.base import sql
 from freehold.base.identity import Identity, Name, containers_of
 from freehold.base.large_inputs import without_blocking
 from freehold.catalog import reservations
@@ -41,6 +40,7 @@ from freehold.snowflake.observer import observer
 from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, has_pending_create
+from freehold.snowflake.sql.privileges import ownership_remedy
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, reconcile_request
@@ -349,6 +349,6 @@ def _owned_by_future_grant(client: ExternalClient, observed: Observation | None)
     return Blocked(
         Reason.OWNED_BY_ANOTHER_ROLE,
         f"{client.target} was created but {problem} because of a future OWNERSHIP grant, so Freehold cannot manage "
-        f"it. Run GRANT OWNERSHIP ON {client.kind.securable} {client.target.name} TO ROLE "
-        f"{sql.identifier(client.role)} COPY CURRENT GRANTS, or grant the owner role to {client.role}.",
+        f"it. {ownership_remedy(client.kind.securable, client.target.name, client.role)} "
+        "Otherwise, use a role that inherits the owner.",
     )

@@ -110,7 +110,14 @@ def explain_error(error: Exception, subject: object, resource: Object) -> Blocke
     provider, role = context.cross_namespace_provider(resource), resource.spec.get("useRole")
     blocked = convert(error, subject, provider)
     # Without a number, the session has further roles, which is a fault of the ProviderConfig.
-    if provider and role and isinstance(error, RoleNotGranted) and error.number is not None:
+    is_role_denied = isinstance(error, RoleNotGranted) and error.number is not None
+    if is_role_denied and role == "ACCOUNTADMIN":
+        message = (
+            f'spec.useRole: the user of the ProviderConfig cannot use role "{role}". Use a less privileged role. If '
+            f"Snowflake requires {role}, use a ProviderConfig that has it, or manage the object outside Freehold."
+        )
+        return replace(blocked, message=message)
+    if is_role_denied and provider and role:
         message = (
             f'spec.useRole: role "{role}" does not exist, or is not granted to the user of ProviderConfig {provider}. '
             f"Create the role, and ask an administrator of namespace {context.provider_ref(resource)[0]} to grant it "

@@ -33,6 +33,7 @@ from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.observer.remedies import hidden_object_remedy, hidden_parent_remedy, permission_remedy
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.state import Absence
+from freehold.snowflake.sql.privileges import ownership_remedy
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.runtime.sharding.peers import MAX_TRANSIT_TIME
 from freehold_controllers.runtime.worker import RECONCILE_TIMEOUT
@@ -170,7 +171,7 @@ class ExternalClient(Observer):
         try:
             yield
         except SnowflakeError as error:
-            needs_ownership = f"GRANT OWNERSHIP ON {self.kind.securable} {self.target.name} " in error.remedy
+            needs_ownership = ownership_remedy(self.kind.securable, self.target.name, self.role) in error.remedy
             if needs_ownership and observed.owner not in (None, self.role):
                 error.remedy = f"{self.target} is now owned by role {observed.owner}. {error.remedy}"
             raise

@@ -297,7 +297,7 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         if proof and proof.unverified and self.resource.spec.get("access") is not None:
             message = (
                 f"spec.access has no effect, because role {qualified([proof.role])} of ProviderConfig {proof.provider} "
-                f"adopted {self} without owning it. Transfer the ownership to that role, or grant the owner role to it."
+                f"adopted {self} without owning it. Use a role that owns it, or that inherits its owner."
             )
         self.report_notice(ACCESS_IGNORED, Reason.OWNERSHIP_NOT_VERIFIED, message)
 

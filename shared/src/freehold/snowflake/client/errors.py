@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from freehold.base import sql
 from freehold.snowflake.client.error_codes import ErrorClass, classify, find_known_error
+from freehold.snowflake.sql.privileges import USER_OWNERSHIP_REMEDY
 
 STATEMENT_TIMED_OUT = 630
 
@@ -72,8 +73,7 @@ def suggest_remedy(number: int | None, message: str = "") -> str:
             # Snowflake names this for a missing user, but the account has no such privilege.
             return ""
         if hint.privilege == "OWNERSHIP" and hint.securable.startswith("USER "):
-            # An identity provider or an administrator would lose control of a user that is transferred.
-            return "Use a role that owns the user, or that inherits its owner."
+            return USER_OWNERSHIP_REMEDY
         prefix = "If it exists, run" if classify(number) is ErrorClass.MISSING else "Run"
         # Snowflake refuses to transfer an object that has grants unless they are copied or revoked.
         suffix = " COPY CURRENT GRANTS" if hint.privilege == "OWNERSHIP" else ""

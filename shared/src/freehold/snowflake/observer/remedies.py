@@ -15,18 +15,18 @@ from freehold.base import sql
 from freehold.base.identifiers import printed_forms
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import PrivilegeHint, SnowflakeError, parse_privilege_hint
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.role_script import build_account_grant
+from freehold.snowflake.sql.privileges import ownership_remedy
 
 _REFUSED_OBJECT = re.compile(r"to operate on (?P<noun>\w+) '(?P<name>.{0,1024}?)'")
 _HIDDEN_OBJECT = re.compile(r"\b(?P<noun>\w+) '(?P<name>.{0,1024}?)' does not exist or not authorized")
 _HIDDEN_WAREHOUSE = re.compile(r"Nonexistent (?P<noun>warehouse) (?P<name>.{0,1024}?) was specified")
 _RUN_PRIVILEGE = re.compile(r"EXECUTE (?:MANAGED )?(?:TASK|ALERT)\b")
 _POLICY_TYPE = re.compile(r"\b(?:MASKING|ROW ACCESS|AGGREGATION|PROJECTION|JOIN) POLICY\b")
-
-_CONTAINERS = ("DATABASE", "SCHEMA")
 
 _USED_BY_NAME = frozenset({"warehouse", "integration"})
 """Nouns of account-level objects on which a statement about another object needs USAGE."""
@@ -57,7 +57,7 @@ def hidden_object_remedy(error: SnowflakeError, touched: Collection[TouchedObjec
 
 def hidden_parent_remedy(parts: tuple[str, ...], role: str) -> str:
     """Return the GRANTs for the containers of an object, for an error that names none. Empty if it has none."""
-    containers = [TouchedObject(each, parts[:depth], "use", "") for depth, each in enumerate(_CONTAINERS, 1)]
+    containers = [TouchedObject(each, parts[:depth], "use", "") for depth, each in enumerate(CONTAINER_TYPES[1:], 1)]
     grants = " and ".join(_grant_to_use(each, role) for each in containers[: max(len(parts) - 1, 0)])
     return f"If its parent exists, run {grants}." if grants else ""
 
@@ -114,8 +114,7 @@ async def _object_remedy(
             return f"Run {_grant_to_use(used, observer.role)}."
     elif is_target:
         # A hint calls a view TABLE and a masking policy POLICY, so name the object as its kind does.
-        target, role = f"{observer.kind.securable} {observer.target.name}", sql.identifier(observer.role)
-        return f"Run GRANT OWNERSHIP ON {target} TO ROLE {role} COPY CURRENT GRANTS."
+        return ownership_remedy(observer.kind.securable, observer.target.name, observer.role)
     return ""
 
 
@@ -134,7 +133,7 @@ def _with_containers(touched: Collection[TouchedObject]) -> Iterator[TouchedObje
     yield from (each for each in touched if each.verb == "use" and each.type in _PRIVILEGE_TO_USE)
     for each in touched:
         containers = each.name if each.verb == "createIn" else each.name[:-1]
-        for depth, container in enumerate(_CONTAINERS[: len(containers)], 1):
+        for depth, container in enumerate(CONTAINER_TYPES[1 : len(containers) + 1], 1):
             yield TouchedObject(container, containers[:depth], "use", each.field)
 
 

@@ -20,7 +20,6 @@ from dataclasses import replace
 
 from freehold.api.annotations import CONFIRM, RECONCILE_NOW
 from freehold.api.reasons import RETRYABLE, Blocked, Reason
-from freehold.base.identifiers import quote
 from freehold.claims.confirmation import Token, reset_hashes, unused_entries, with_entries_used, with_tokens_used
 from freehold.claims.model import ClaimSpec
 from freehold.snowflake.model.capabilities import Broken, Pending, Unmanageable
@@ -62,6 +61,7 @@ from freehold.snowflake.planner.state import (
     matches_pending_create,
     visibility_hint,
 )
+from freehold.snowflake.sql.privileges import ownership_remedy
 
 _ADOPT_HINT = "set managementPolicies.adoptionPolicy to adopt"
 
@@ -532,10 +532,11 @@ def _decide_ownership(subject: ReconcileInput, observed: Observation) -> RecordO
         if is_owned_by_role(subject, observed):
             return RecordOwnership("created")
         owner = f"role {observed.owner}" if observed.owner else "another role"
+        remedy = ownership_remedy(subject.kind.securable, subject.target.name, subject.role)
         return Blocked(
             Reason.OWNED_BY_ANOTHER_ROLE,
             f"{subject} is owned by {owner}, not by {subject.role}. A future OWNERSHIP grant may have applied to it, "
-            f"or another user created it. Run GRANT OWNERSHIP on it to role {subject.role}, or use another name.",
+            f"or another user created it. {remedy} Otherwise, use another name.",
         )
     replaced = subject.ownership is not None
     if (
@@ -571,10 +572,7 @@ def _block_unreadable(subject: ReconcileInput, observed: Observation) -> Blocked
     if subject.target.binding is None and subject.ownership is None:
         remedy = "Set spec.useRole to a role that can read it, such as its owner."
     elif subject.target.binding is None:
-        remedy = (
-            f"To let the role manage it, run GRANT OWNERSHIP ON {subject.kind.securable} {subject.target.name} TO ROLE "
-            f"{quote(subject.role)} COPY CURRENT GRANTS."
-        )
+        remedy = ownership_remedy(subject.kind.securable, subject.target.name, subject.role)
     return Blocked(
         Reason.NOT_VISIBLE,
         f"{subject} exists{owner}, but role {subject.role} cannot read it: {observed.unreadable.removesuffix('.')}. "

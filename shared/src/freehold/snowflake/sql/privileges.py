@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from functools import cache
 
+from freehold.base.identifiers import quote
 from freehold.snowflake.sql.securables import SECURABLES
 
 _ACCOUNTADMIN_ONLY = frozenset({
@@ -211,3 +212,13 @@ Snowflake itself treats these as privileged and blocks them for OAuth clients
 (EXTERNAL_OAUTH_ADD_PRIVILEGED_ROLES_TO_BLOCKED_LIST). USERADMIN and SYSADMIN control only objects owned by them or by
 roles granted to them.
 """
+
+USER_OWNERSHIP_REMEDY = "Use a role that owns the user, or that inherits its owner."
+"""An identity provider or an administrator would lose control of a user that is transferred."""
+
+
+def ownership_remedy(object_type: str, name: object, role: str) -> str:
+    """Return the advice for a role that lacks OWNERSHIP of an object. `name` is printed as in SQL."""
+    if object_type == "USER":
+        return USER_OWNERSHIP_REMEDY
+    return f"Run GRANT OWNERSHIP ON {object_type} {name} TO ROLE {quote(role)} COPY CURRENT GRANTS."

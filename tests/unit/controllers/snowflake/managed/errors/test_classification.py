@@ -131,3 +131,10 @@ def test_tenant_is_told_that_its_role_is_not_granted() -> None:
 
 def test_unknown_outcome_is_retryable() -> None:
     assert blocked_by_error(OutcomeUnknown("no answer"), "x").reason in RETRYABLE
+
+
+def test_grant_of_accountadmin_is_not_advised() -> None:
+    resource = Object({"metadata": {"name": "x", "namespace": "n"}, "spec": {"useRole": "ACCOUNTADMIN"}})
+    blocked = explain_error(errors.RoleNotGranted("GRANT ROLE ... TO USER CARL", number=3013), "x", resource)
+    assert blocked is not None
+    assert ("grant" in blocked.message.lower(), blocked.retryable) == (False, True)

@@ -71,10 +71,11 @@ def transfer(rig: ReconcilerRig, keys: Sequence[Key]) -> list[Key]:
     rig.sql("ALTER SCHEMA SALES.RAW DISABLE MANAGED ACCESS", "R")
     # A share cannot be transferred, and a running task or pipe must be suspended first.
     # A transferred external volume counts as replaced, because its OWNERSHIP grant is the proof of ownership.
+    # The transfer of a user is never advised.
     keys = [
         key
         for key in keys
-        if key.kind not in ("Database", "ExternalVolume", "Schema", "Share")
+        if key.kind not in ("Database", "ExternalVolume", "Schema", "Share", "User")
         and not (KINDS[key.kind].has_bindings or KINDS[key.kind].suspension)
     ]
     for key in keys:
@@ -236,3 +237,21 @@ async def test_missing_privilege_has_its_own_reason_and_is_retried() -> None:
         with pytest.raises(RetryableError):
             await ManagedReconciler(build_dependencies(rig.kube, client, lambda: 0.0, []))(key)
     assert condition(rig, key, "Stalled")["reason"] == "MissingPrivilege"
+
+
+@pytest.mark.slow
+@hints
+@pytest.mark.parametrize("is_deleted", [False, True])
+async def test_user_of_another_role_is_left_with_its_owner(hints: bool, is_deleted: bool) -> None:
+    rig = account("GRANT CREATE USER ON ACCOUNT TO ROLE R", hints=hints)
+    await rig.reconcile(key := rig.apply("User", "u", {"name": "U", "deletionPolicy": "Delete"}))
+    rig.sql("GRANT OWNERSHIP ON USER U TO ROLE OTHER")
+    if is_deleted:
+        rig.delete(key)
+    else:
+        rig.apply("User", "u", {"name": "U", "comment": "new"})
+    await rig.reconcile(key)
+    assert "Use a role that owns the user" in rig.sync_error(key)
+    assert "GRANT OWNERSHIP" not in rig.sync_error(key)
+    rig.sql("GRANT ROLE OTHER TO ROLE R")
+    assert await follow_advice(rig, [key]) == []

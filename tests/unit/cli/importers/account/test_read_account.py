@@ -101,10 +101,19 @@ async def test_owner_becomes_use_role_and_can_be_selected() -> None:
     rig = account(
         "CREATE NETWORK POLICY P ALLOWED_IP_LIST = ('192.0.2.1')",
         "GRANT USAGE ON DATABASE D TO ROLE R",
+        "GRANT ROLE R TO ROLE ACCOUNTADMIN",
         *(f"GRANT OWNERSHIP ON {each} TO ROLE R" for each in ("SCHEMA D.S", "NETWORK POLICY P")),
     )
     found = specs(await read(rig, owners=["r"]))
     assert {name: each["useRole"] for name, each in found.items()} == {"NetworkPolicy P": "R", "Schema D.S": "R"}
+
+
+async def test_unreadable_network_policy_is_not_written_as_one_that_allows_nothing() -> None:
+    rig = account(
+        "CREATE NETWORK POLICY P ALLOWED_IP_LIST = ('192.0.2.1')", "GRANT OWNERSHIP ON NETWORK POLICY P TO ROLE R"
+    )
+    result = await read(rig, kinds=["NetworkPolicy"])
+    assert (specs(result), len(result.not_visible)) == ({}, 1)
 
 
 async def test_scim_user_is_skipped_and_password_is_only_noted() -> None:

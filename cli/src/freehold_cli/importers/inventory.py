@@ -15,7 +15,7 @@ from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, unquote
 from freehold.base.identity import Name
 from freehold.base.sql import Sql
-from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT, ShowScope
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind, ObjectKind
@@ -28,11 +28,6 @@ _STEP = "Listing objects"
 
 _SYSTEM_DATABASES = frozenset({"SNOWFLAKE", "SNOWFLAKE_SAMPLE_DATA", "SNOWFLAKE_LEARNING_DB"})
 _SYSTEM_SCHEMA = "INFORMATION_SCHEMA"
-
-
-def is_rejection(error: SnowflakeError) -> bool:
-    """Return True if Snowflake has rejected one statement, so that others can still succeed."""
-    return error.outcome_known and not isinstance(error, LoginFailed)
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +108,7 @@ class Inventory:
         try:
             rows = await self._read(listed, within, paginated=is_innermost and listed.paginated)
         except SnowflakeError as error:
-            if not is_rejection(error):
+            if not error.is_rejection:
                 raise
             if not is_innermost and (error.number in _TOO_MANY_ROWS or await self._needs_database(listed, within)):
                 return await self._list_each_container(listed, within)

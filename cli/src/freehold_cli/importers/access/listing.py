@@ -26,7 +26,6 @@ from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import show_grants_of, show_grants_on, show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grant, parse_future_row
 from freehold.snowflake.model.observation import Row
-from freehold_cli.importers.inventory import is_rejection
 
 
 class GrantReader:
@@ -105,7 +104,7 @@ class GrantReader:
         try:
             rows = await self._query(query)
         except SnowflakeError as error:
-            if not (is_rejection(error) or error.number == STATEMENT_TIMED_OUT):
+            if not (error.is_rejection or error.number == STATEMENT_TIMED_OUT):
                 raise
             if error.number in NOT_VISIBLE_NUMBERS:
                 self.hidden.add(subject)

@@ -28,7 +28,7 @@ from freehold_cli.importers.account.omissions import report_omitted
 from freehold_cli.importers.account.owners import NoUsableRole, role_for_binding, why_left_to_administrator
 from freehold_cli.importers.account.scope import ImportScope, describe, is_relation, is_system_object
 from freehold_cli.importers.account.values import NotConvertible, observed_spec
-from freehold_cli.importers.inventory import ListedObject, ListedType, is_rejection
+from freehold_cli.importers.inventory import ListedObject, ListedType
 from freehold_cli.importers.reader import TAG
 from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
 
@@ -122,7 +122,7 @@ class BindingImporter:
             found = {repr(each): each for row in rows for each in lookup.search.read(target, row)}
             return ImportResult.merge([await self._read(kind, each) for each in found.values()])
         except SnowflakeError as error:
-            if not is_rejection(error):
+            if not error.is_rejection:
                 raise
             return ImportResult(not_visible=(f"{source}: {error}",))
         except PARSE_ERRORS:

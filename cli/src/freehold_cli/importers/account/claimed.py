@@ -17,7 +17,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.provider.config import RegistrySpec
 from freehold.snowflake.registry.markers import marker_name
-from freehold_cli.importers.inventory import Inventory, ListedType, is_rejection
+from freehold_cli.importers.inventory import Inventory, ListedType
 from freehold_cli.importers.reader import TAG, AccountReader, Progress
 
 _VIEWS = ListedType("VIEWS", Scope.SCHEMA, paginated=True)
@@ -96,7 +96,7 @@ async def _read_provisioners(reader: AccountReader, inventory: Inventory, not_vi
             try:
                 rows = await reader.query(kind.build_query(DESCRIBE.name, kind.target_for(listed.name)))
             except SnowflakeError as error:
-                if not is_rejection(error):
+                if not error.is_rejection:
                     raise
                 rows = ()
             observed = field.property.read(Observation(listed.row, details={DESCRIBE.name: rows}))

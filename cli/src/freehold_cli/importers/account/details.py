@@ -19,7 +19,7 @@ from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.references import Scope
 from freehold.snowflake.observer.observer import parse_owner
 from freehold_cli.importers.account.scope import ImportScope
-from freehold_cli.importers.inventory import ListedType, is_rejection
+from freehold_cli.importers.inventory import ListedType
 
 _EXPRESSIONS_PER_SELECT = 100
 
@@ -153,6 +153,6 @@ def _as_role(target: Target, role_type: object, shown: object) -> Principal | No
 
 def _rejection(error: SnowflakeError) -> str:
     """Return the message of a rejected statement. Raise any other error, because the import would be incomplete."""
-    if not is_rejection(error):
+    if not error.is_rejection:
         raise error
     return str(error)

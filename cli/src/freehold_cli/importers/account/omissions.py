@@ -14,7 +14,7 @@ from freehold.snowflake.kinds.security.account_parameter import ACCOUNT_PARAMETE
 from freehold.snowflake.model.capabilities import BindingSearch
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.importers.account.scope import ImportScope
-from freehold_cli.importers.inventory import is_rejection, is_system_database, kind_of
+from freehold_cli.importers.inventory import is_system_database, kind_of
 from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
 
 
@@ -30,7 +30,7 @@ async def report_bundles(scope: ImportScope) -> ImportResult:
     try:
         (row,) = await scope.reader.query(sql.sql("SELECT SYSTEM$SHOW_ACTIVE_BEHAVIOR_CHANGE_BUNDLES() AS BUNDLES"))
     except SnowflakeError as error:
-        if not is_rejection(error):
+        if not error.is_rejection:
             raise
         return ImportResult(not_visible=(f"behavior change bundles: {error}",))
     failures = []

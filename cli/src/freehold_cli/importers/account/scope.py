@@ -23,7 +23,6 @@ from freehold_cli.importers.inventory import (
     Inventory,
     ListedObject,
     ListedType,
-    is_rejection,
     is_system_database,
     kind_of,
 )
@@ -85,7 +84,7 @@ class ImportScope:
             rows = await self.reader.query(sql.sql("DESCRIBE USER {name}", name=sql.identifier(self.user)))
             values = [each.get("value") for each in rows if each.get("property") == "DEFAULT_WAREHOUSE"]
         except SnowflakeError as error:
-            if not is_rejection(error):
+            if not error.is_rejection:
                 raise
             # Only the user and its owner can describe it, but MANAGE GRANTS fills its row in SHOW USERS.
             users = await self.inventory.objects(kind_of("USER"))

@@ -29,7 +29,6 @@ from freehold.snowflake.client.errors import (
     NOT_VISIBLE_NUMBERS,
     CredentialsRefused,
     ListingTimedOut,
-    LoginFailed,
     SnowflakeError,
     TruncatedResult,
     is_unlisted,
@@ -97,7 +96,7 @@ def _unless_rejected() -> Iterator[None]:
     except ListingTimedOut:
         pass
     except SnowflakeError as error:
-        if isinstance(error, LoginFailed) or not error.outcome_known:
+        if not error.is_rejection:
             raise
 
 

@@ -125,6 +125,11 @@ class SnowflakeError(Exception):
         return self.error_class not in _AMBIGUOUS_CLASSES and self.number != _STATEMENT_NOT_FOUND
 
     @property
+    def is_rejection(self) -> bool:
+        """True if Snowflake has rejected one statement, so that others can still succeed."""
+        return self.outcome_known and not isinstance(self, LoginFailed)
+
+    @property
     def caused_by_others(self) -> bool:
         """True if a change to another object may remove the cause. This is assumed for unlisted compilation errors."""
         if known := find_known_error(self.number, self.message):

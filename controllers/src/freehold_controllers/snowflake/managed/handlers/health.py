@@ -14,7 +14,7 @@ from itertools import groupby
 
 from freehold.base.large_inputs import without_blocking
 from freehold.base.sql import Sql
-from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.tables.table_columns import LISTING
 from freehold.snowflake.model.capabilities import RunState, StateQuery
@@ -73,7 +73,7 @@ async def read_states(query: StateQuery, rows: Mapping[Target, Row], read: _Read
         try:
             result = await read(query.build(batch))
         except SnowflakeError as error:
-            if isinstance(error, LoginFailed) or not error.outcome_known:
+            if not error.is_rejection:
                 raise
             _log.warning("cannot read the state of %s: Snowflake error %s", batch[0], error)
             continue

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from freehold.api.access import WILDCARD
 from freehold.api.annotations import ABANDON
 from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import join_exact, qualified
@@ -121,16 +122,27 @@ def _format_objects(selector: Selector, objects: Objects) -> Iterator[str]:
 def unmatched_notes(rules: Iterable[GrantRule], objects: Objects, *, with_names: bool = False) -> list[str]:
     """Return a note for each exception without a match. It is no error, because the object may be created later.
 
-    `with_names` adds the patterns of the rules themselves.
+    `with_names` adds the patterns of the rules themselves, except those for all objects of an existing container.
     """
     notes = set()
     for own in (each for rule in rules for each in rule.selectors[:1] if each.is_pattern):
-        names = [("name", own.parts)] if with_names else []
-        for label, parts in (*names, *(("except", each) for each in own.excluded)):
+        names = [("except", each) for each in own.excluded]
+        if with_names and not _selects_a_container(own, objects):
+            names.append(("name", own.parts))
+        for label, parts in names:
             # Objects outside the pattern do not count, so a tenant cannot probe beyond its allow-lists.
             if not any(own.matches(each.parts) for each in objects.inventory.find(own.type, parts)):
                 notes.add(f"{label} {join_exact(parts)} matches no {own.type.lower()}; check its spelling and case")
     return sorted(notes)
+
+
+def _selects_a_container(selector: Selector, objects: Objects) -> bool:
+    """Return True if a pattern has only `*` after a listed database or schema. It is not misspelled then."""
+    for depth, container_type in enumerate(("DATABASE", "SCHEMA"), start=1):
+        container, rest = selector.parts[:depth], selector.parts[depth:]
+        if set(rest) == {WILDCARD} and any(objects.inventory.find(container_type, container)):
+            return True
+    return False
 
 
 def refusal_note(rules: Iterable[GrantRule]) -> str:

@@ -792,6 +792,19 @@ async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: Access
     ]
 
 
+@pytest.mark.parametrize(
+    ("name", "is_misspelled"),
+    [
+        *((each, False) for each in ("D.S.*", "D.*.*", "D.S*.*")),
+        *((each, True) for each in ("D.S.X*", "D.X*.*", "D.TYPO.*", "TYPO.*.*", "*.TYPO.*")),
+    ],
+)
+async def test_plan_accepts_a_pattern_for_an_empty_container(rig: AccessRig, name: str, is_misspelled: bool) -> None:
+    objects = [{"name": name, "type": "STREAM", "privileges": ["SELECT"]}]
+    (entry,) = await rig.plan({Key("RoleAccess", "n", "reader"): {"roleName": "READER", "objects": objects}})
+    assert any("check its spelling" in each for each in entry.notes) == is_misspelled, entry
+
+
 async def test_plan_matches_patterns_against_the_schemas_that_it_creates(rig: AccessRig) -> None:
     specs: dict[Key, Any] = {
         Key("AccountRole", "n", "new"): {"name": "NEW", "undeclared": {"privileges": "Revoke"}},

@@ -5,7 +5,6 @@ from freehold_devstack.snowflake.catalog.model import AccessRules, LifecycleHook
 from freehold_devstack.snowflake.catalog.show_columns import property_getter
 from freehold_devstack.snowflake.catalog.store import CatalogObject
 from freehold_devstack.snowflake.objects.routines import external
-from freehold_devstack.snowflake.objects.routines.ddl import GET_DDL
 from freehold_devstack.snowflake.objects.routines.definition import (
     CLAUSES,
     MODIFIERS,
@@ -25,7 +24,6 @@ from freehold_devstack.snowflake.objects.routines.description import (
 from freehold_devstack.snowflake.objects.routines.signature import overload_key, parse_arguments
 from freehold_devstack.snowflake.sql.results import text
 from freehold_devstack.snowflake.sql.values import Scalar
-from freehold_devstack.snowflake.statements.functions import register
 
 
 def _is_external(function: CatalogObject) -> bool:
@@ -82,5 +80,3 @@ TYPE = ObjectType(
         after_rename=after_rename,
     ),
 )
-
-register(GET_DDL)

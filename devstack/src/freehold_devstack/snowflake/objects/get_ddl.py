@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.sql.datatypes import data_type
 from freehold_devstack.snowflake.sql.parser import format_identifier, parser_for
 from freehold_devstack.snowflake.sql.results import Cell
 from freehold_devstack.snowflake.statements.ddl import parse_target
-from freehold_devstack.snowflake.statements.functions import ScalarFunction
+from freehold_devstack.snowflake.statements.functions import ScalarFunction, register
 
 
 def _get_ddl(context: Context, arguments: tuple[Cell, ...]) -> Cell:
@@ -65,4 +65,4 @@ def _quote(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
-GET_DDL = ScalarFunction("GET_DDL", data_type("VARCHAR"), _get_ddl, min_args=2, max_args=2)
+register(ScalarFunction("GET_DDL", data_type("VARCHAR"), _get_ddl, min_args=2, max_args=2))

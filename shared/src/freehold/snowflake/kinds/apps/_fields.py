@@ -55,7 +55,8 @@ def described_column(name: str, *, empty: object = None, missing: object = UNKNO
 
 def column_prop(keyword: str, name: str = "", *, empty: object = None, **options: Unpack[Options]) -> Any:
     """Declare a property that is a column of DESCRIBE. `name` defaults to the keyword in lowercase."""
-    options.setdefault("observe", described_column(name or keyword.lower(), empty=empty))
+    name = name or keyword.lower()
+    options["observe"] = NamedReader(name, options.get("observe") or described_column(name, empty=empty))
     options["details"] = (DESCRIBE_QUERY,)
     return prop(keyword, **options)
 

@@ -26,11 +26,18 @@ from freehold.snowflake.kinds.common.integrations import (
     integration_type,
     parse_map,
 )
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, Health, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, Health, ImportOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString, StringSet
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import Options, comment, described, diffed, prop
-from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, FieldReader, Observation, describe_property
+from freehold.snowflake.model.observation import (
+    DESCRIBE_QUERY,
+    UNKNOWN,
+    FieldReader,
+    Observation,
+    describe_property,
+    is_blank,
+)
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff, set_to, spec_fields
 from freehold.snowflake.model.secrets import secret
 
@@ -220,6 +227,19 @@ class CatalogIntegrationSpec(IntegrationSpec):
     """Comment on the integration."""
 
 
+def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
+    """Add an external ID that was chosen. DESCRIBE prints it outside of its group."""
+    external_id = describe_property("API_AWS_EXTERNAL_ID")(observation)
+    authentication = values.get("restAuthentication", {})
+    if (
+        authentication.get("type") != "SIGV4"
+        or is_blank(external_id)
+        or arns.is_generated_external_id(str(external_id))
+    ):
+        return {}
+    return {"restAuthentication": {**authentication, "sigv4ExternalID": external_id}}
+
+
 _IS_GLUE, _IS_REST = "self.catalogSource == 'GLUE'", "self.catalogSource in ['POLARIS', 'ICEBERG_REST']"
 _SOURCES = ("GLUE", "OBJECT_STORE", "POLARIS", "ICEBERG_REST")
 
@@ -242,6 +262,7 @@ CATALOG_INTEGRATION = IntegrationKind(
     adoption=adopts_only(
         describe_property("CATALOG_SOURCE"), _SOURCES.__contains__, " or ".join(_SOURCES), queries=(DESCRIBE,)
     ),
+    imports=ImportOptions(adjust=_imported),
     write_only={
         "restAuthentication.sigv4ExternalID": (
             lambda spec: spec.rest_authentication and spec.rest_authentication.sigv4_external_id,

@@ -114,6 +114,9 @@ class Lifecycle:
         unread = {
             f"{self._kind.name}.{name}" for each in created.values() for name in first if each.get(name) is UNKNOWN
         }
+        if "promote" in first:
+            # The object is now the primary, so it is no longer a replica of anything.
+            unread.discard(f"{self._kind.name}.asReplicaOf")
         assert unread <= prerequisites.UNOBSERVED_FIELDS, f"never compared: {unread - prerequisites.UNOBSERVED_FIELDS}"
         full = await self._converge(second) if second != first else created
         await self._assert_steady(second, deep=False)

@@ -175,7 +175,7 @@ def _cost_lines(kind: Kind) -> Iterator[str]:
 
 def _health_lines(kind: Kind) -> list[str]:
     preface = (
-        "The resource is [not Ready](../../concepts/drift.md#health) in these cases:"
+        "The resource is [not Ready](../drift.md#health) in these cases:"
         if kind.health.is_checked
         else "This kind has no health check."
     )

@@ -161,7 +161,7 @@ def test_snowplane_manifest_adopts_its_object(tenant: Tenant, name: str, tmp_pat
         "spec": {"name": name, "autoSuspend": 60, "deletionPolicy": "Delete", "providerRef": {"name": "default"}},
     }
     (tmp_path / "snowplane.yaml").write_text(json.dumps(snowplane_manifest))
-    (tmp_path / "kustomization.yaml").write_text(code_blocks(DOCS / "concepts/adoption.md", "yaml")[-1])
+    (tmp_path / "kustomization.yaml").write_text(code_blocks(DOCS / "reference/adoption.md", "yaml")[-1])
     shell(tenant, tmp_path, code_blocks(DOCS / "migration/snowplane.md", "sh")[0] + "kubectl apply -k .")
     tenant.wait_ready("warehouse", "moved")
     shell(tenant, tmp_path, "kubectl delete --timeout=2m -k .")

@@ -132,9 +132,6 @@ def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(
     tenant.allow_export_writes()
     tenant.apply_sample_secrets()
     create_role_providers(tenant.emulator.sql, "FREEHOLD")
-    # A resource with a timer, such as a token, follows only the interval of its ProviderConfig.
-    tenant.patch("ProviderConfig", "default", spec={"resyncInterval": "15s"})
-    tenant.wait_ready("providerconfig", "default")
     since = tenant.emulator.sequence
     for kind, sample in _SAMPLES.items():
         tenant.apply(kind, _NAMES[kind], spec=sample["spec"])

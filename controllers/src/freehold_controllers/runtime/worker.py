@@ -57,11 +57,13 @@ class Result:
         interval: Overrides the resync interval of the process.
         requeue_after: Minimum delay until the next resync, for rare resyncs. Jitter may double it.
         resync: False if the controller itself enqueues the key when a resync is needed.
+        timer: Replaces the interval if it is shorter.
     """
 
     interval: timedelta | None = None
     requeue_after: timedelta | None = None
     resync: bool = True
+    timer: timedelta | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,6 +153,8 @@ async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, 
             queue.done(key)
         case Result():
             interval = result.interval or resync
+            if result.timer:
+                interval = min(interval, result.timer)
             queue.done(
                 key, requeue_after=jitter_up(result.requeue_after) if result.requeue_after else jittered(interval)
             )

@@ -76,8 +76,8 @@ from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
 from freehold_controllers.snowflake.registry.rebuild import check_resource
 from freehold_controllers.snowflake.shard_key import check_shard, shard_annotation
 
-_MAX_TIMER_INTERVAL = timedelta(minutes=5)
-"""Longest time between two reconciles of a resource that waits for a period to end."""
+_MAX_CONSENT_WAIT = timedelta(minutes=5)
+"""Longest time between two reconciles of a blocked resource whose consent was withdrawn."""
 
 _Removal = Callable[
     [ReconcileContext, Handler[Any], ManagedResource, Sequence[Claim], SnowflakeSpec | None], Awaitable[None]
@@ -416,7 +416,7 @@ class ResourceReconciler(Reconciler[ReconcileContext]):
         blocked = await _remove_withdrawn(ctx, _with_restore_hint(ctx, blocked))
         blocked = recorded_login.with_retry(ctx, blocked)
         if wait := ctx.consent_wait:
-            return replace(blocked, retry_after=min(wait, blocked.retry_after or _MAX_TIMER_INTERVAL))
+            return replace(blocked, retry_after=min(wait, blocked.retry_after or _MAX_CONSENT_WAIT))
         return blocked
 
     async def _run(self, resource: Object, ctx: ReconcileContext) -> ReconcileOutcome:
@@ -437,8 +437,7 @@ class ManagedReconciler(ResourceReconciler):
         # Some objects have no deeper observation than their listings.
         result = self._history.record_success(ctx.writer.resource, deep=ctx.observed_deep or ctx.depth == "deep")
         if ctx.timers:
-            remaining = max(min(ctx.timers), timedelta(seconds=1))
-            return Result(interval=min(remaining, result.interval or _MAX_TIMER_INTERVAL))
+            return Result(interval=result.interval, timer=max(min(ctx.timers), timedelta(seconds=1)))
         return replace(result, resync=ctx.writer.resync.record is None)
 
     async def finalize(self, ctx: ReconcileContext) -> Result:

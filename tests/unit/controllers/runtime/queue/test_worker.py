@@ -67,8 +67,10 @@ async def outcome(result: ReconcileOutcome | BaseException) -> Requeue | None:
         (Result(), 270, 330),
         (Result(interval=timedelta(minutes=1)), 54, 66),
         (Result(requeue_after=timedelta(minutes=30)), 1800, 3600),
+        (Result(timer=timedelta(minutes=1)), 54, 66),
+        (Result(timer=timedelta(days=1)), 270, 330),
     ],
-    ids=["default", "its own", "rarely"],
+    ids=["default", "its own", "rarely", "early timer", "late timer"],
 )
 async def test_success_is_requeued_with_jitter(result: Result, least: float, most: float) -> None:
     for _ in range(20):

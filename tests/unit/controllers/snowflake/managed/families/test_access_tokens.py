@@ -298,8 +298,9 @@ async def test_restarted_controller_sets_the_timer_of_the_rotation() -> None:
         result = await ManagedReconciler(build_dependencies(rig.kube, client, lambda: 0.0, rig.events))(KEY)
     assert isinstance(result, Result)
     assert result.resync
-    assert result.interval is not None
-    assert result.interval.total_seconds() == pytest.approx(60, abs=5)
+    assert result.interval is None
+    assert result.timer is not None
+    assert result.timer.total_seconds() == pytest.approx(60, abs=5)
     assert STATUS_FIELD not in rig.stored(KEY)["status"]
 
 

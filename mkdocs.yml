@@ -48,13 +48,14 @@ nav:
           - migration/terraform.md
           - migration/permifrost.md
           - migration/snowplane.md
-      - Grant access:
+      - Manage access:
+          - guides/access-review.md
           - guides/role-access.md
           - guides/access.md
           - guides/dbt.md
-      - Review access:
-          - guides/access-review.md
-          - guides/reviewing-access.md
+          - guides/policies.md
+          - guides/tokens.md
+          - guides/off-boarding.md
       - Change objects:
           - guides/tables.md
           - guides/renaming.md
@@ -70,7 +71,7 @@ nav:
           - guides/postgresql.md
           - guides/postgresql-applications.md
           - guides/postgresql-roles.md
-          - guides/postgresql-isolation.md
+          - guides/postgresql-sharing.md
           - guides/postgresql-backups.md
   - Scenarios:
       - scenarios/README.md
@@ -258,13 +259,19 @@ nav:
           - reference/ownership.md
           - reference/adoption.md
           - reference/drift.md
+          - reference/changes.md
+          - reference/grants.md
           - reference/deletion.md
           - reference/registry.md
           - reference/permissions.md
+          - reference/postgresql.md
       - Chart and commands:
           - reference/values.md
+          - reference/connections.md
           - reference/cli.md
           - reference/import.md
+          - reference/plan.md
+          - reference/access-review.md
       - Status and errors:
           - reference/conditions.md
           - reference/reasons.md

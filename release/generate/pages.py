@@ -35,7 +35,7 @@ def _runnable_commands(invocation: str, command: Any) -> Iterator[tuple[str, Any
 
 def cli_page() -> str:
     """Return the CLI reference in Markdown, built from the help of each command."""
-    lines = ["# Command line", "", "For installation and examples, see [Using the command line](../guides/cli.md).", ""]
+    lines = ["# Command line", "", "For installation and examples, see [Use the command line](../guides/cli.md).", ""]
     for invocation, command in cli_commands().items():
         lines += [f"## {invocation}", "", cleandoc(command.help), ""]
         if rows := [_parameter_row(each) for each in command.params if not each.hidden]:

@@ -20,6 +20,7 @@ from tests.harness.tenants.shell import shell
 from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
 
 WRITES = "^(ALTER|CREATE|DROP|GRANT|REVOKE) "
+OFF_BOARDING = DOCS / "guides/off-boarding.md"
 
 
 def edit_file(folder: Path, diff: str) -> None:
@@ -32,15 +33,15 @@ def edit_file(folder: Path, diff: str) -> None:
 
 
 def run_take_over(tenant: Tenant, folder: Path, wrapper: str, blocks: Sequence[tuple[str, str]]) -> None:
-    """Run the last step of the guide for an existing account, and check its output and the account."""
-    guide, printed = " ".join((DOCS / "guides/existing-account.md").read_text().split()), list[str]()
+    """Run the last step of the guide for an existing account, off-board a user, and check the results."""
+    guide, printed = " ".join(OFF_BOARDING.read_text().split()), list[str]()
     for language, block in blocks:
         text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {tenant.namespace}", block)
         if language == "diff":
             edit_file(folder, text)
         else:
             printed.append(" ".join(shell(tenant, folder, wrapper + text).split()))
-    _returned, plan, _applied, missed, complete = printed
+    _returned, plan, _applied, _copied, missed, complete = printed
     assert re.search(r"Plan: no changes; deletionPolicy Orphan is removed from \d+ resources;", plan), plan
     assert "spec.deletionPolicy changes the effect of a later deletion" in plan
     assert f"JANE is still named by RoleAccess {tenant.namespace}/analyst; remove the user at manifests/roles" in missed
@@ -129,7 +130,8 @@ def test_install_quick_start_and_import_work_in_sequence(empty_tenant: Tenant, t
 
     # The reader has backed out, and returns with step 5.
     apply = next(each for each in blocks if each[1].startswith("kubectl apply"))
-    run_take_over(empty_tenant, tmp_path, wrapper, [apply, *blocks[last_step:]])
+    *remove_person, _remove_team = fenced_blocks(OFF_BOARDING)
+    run_take_over(empty_tenant, tmp_path, wrapper, [apply, *blocks[last_step:], *remove_person])
 
     # No step has taken Freehold's own objects from ACCOUNTADMIN.
     sql("CREATE DATABASE OWN", "FREEHOLD")

@@ -118,11 +118,6 @@ class _Entry:
         return self.object_name.parts if self.object_name else ()
 
 
-def render(result: ImportResult, options: RenderOptions) -> dict[str, str]:
-    """Return the text of each file by its relative path. A resource whose spec is invalid is left out."""
-    return dict(render_folder(result, options).files)
-
-
 def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
     """Return the files with everything that a summary needs. An invalid or repeated resource becomes a failure."""
     skipped = list(result.skipped)

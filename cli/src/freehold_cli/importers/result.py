@@ -1,4 +1,4 @@
-"""The result that every importer returns. `manifests.render` turns it into files."""
+"""The result that every importer returns. `manifests.render_folder` turns it into files."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -124,10 +124,10 @@ def plan_spec_change(resource: Object, stored: Object | None) -> PlanEntry:
 
 
 async def check_admission(
-    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str], configs: Sequence[Object] = ()
+    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
 ) -> PlanEntry | None:
     """Return the only entry of a resource that is denied or not reconciled, or None. Add warnings to `notes`."""
-    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored, configs)
+    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored, ())
     notes += [
         each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls
     ]

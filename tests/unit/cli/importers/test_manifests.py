@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.tenancy.allowlists import Permissions
-from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, render, render_folder
+from freehold_cli.importers.manifests import KUSTOMIZATION, RenderOptions, render_folder
 from freehold_cli.importers.result import ImportedResource, ImportResult, role_group
 from freehold_cli.importers.yaml_text import format_comment, format_document
 from freehold_cli.options import Layout
@@ -43,7 +43,7 @@ ESTATE = (
 
 
 def manifests(*resources: ImportedResource, options: RenderOptions | None = None) -> list[Any]:
-    return build_files(render(ImportResult(resources), options or RenderOptions()))
+    return build_files(render_folder(ImportResult(resources), options or RenderOptions()).files)
 
 
 def role(name: str) -> ImportedResource:
@@ -52,8 +52,8 @@ def role(name: str) -> ImportedResource:
 
 def test_files_are_compact_and_independent_of_the_order_of_the_input() -> None:
     options = RenderOptions("data", "platform/main", layout=Layout.SPLIT)
-    files = render(ImportResult(ESTATE), options)
-    assert list(files.items()) == list(render(ImportResult(ESTATE[::-1]), options).items())
+    files = render_folder(ImportResult(ESTATE), options).files
+    assert list(files.items()) == list(render_folder(ImportResult(ESTATE[::-1]), options).files.items())
     paths = ["databases/sales.yaml", "roles/analyst.yaml", "schemas/sales.raw-data.yaml"]
     assert list(files) == [*paths, KUSTOMIZATION, "migration/kustomization.yaml"]
     assert yaml.safe_load(files[KUSTOMIZATION])["resources"] == paths
@@ -75,14 +75,14 @@ def test_small_groups_share_a_file_and_a_new_role_moves_no_other() -> None:
     sequences = [ImportedResource("Sequence", ("HR", "BIG", f"S{n}"), schema | {"name": f"S{n}"}) for n in range(10)]
     database_role = ImportedResource("DatabaseRole", ("HR", "R"), {"databaseName": "HR", "name": "R"})
     resources = (*ESTATE, *roles, *sequences, database_role, role("LOADER"))
-    files = render(ImportResult(resources), RenderOptions())
+    files = render_folder(ImportResult(resources), RenderOptions()).files
     assert yaml.safe_load(files[KUSTOMIZATION])["resources"] == [
         *("databases.yaml", "roles.yaml", "databases/hr.yaml"),
         *("roles/hr.yaml", "roles/sales.yaml", "schemas/hr.big.yaml"),
     ]
     names = [each["metadata"]["name"] for each in yaml.safe_load_all(files["roles.yaml"])]
     assert names == ["analyst", "admin", "analyst.t", "loader"], "the access of a role follows it"
-    later = render(ImportResult((role("HR_NEW"), *resources[::-1])), RenderOptions())
+    later = render_folder(ImportResult((role("HR_NEW"), *resources[::-1])), RenderOptions()).files
     assert [path for path in later if later[path] != files[path]] == ["roles/hr.yaml", "migration/kustomization.yaml"]
 
 
@@ -174,7 +174,7 @@ HOSTILE = ("A_B", "A-B", "a_b", "A.B", "../../x", "/", "..", "x\n---\nkind: Secr
 
 def test_hostile_names_stay_in_the_folder_and_keep_their_value() -> None:
     resources = [role(each) for each in HOSTILE]
-    for path in render(ImportResult(tuple(resources)), RenderOptions(layout=Layout.SPLIT)):
+    for path in render_folder(ImportResult(tuple(resources)), RenderOptions(layout=Layout.SPLIT)).files:
         assert re.fullmatch(r"(migration/)?kustomization\.yaml|roles/[a-z0-9][a-z0-9-]{0,199}\.yaml", path)
     together = {each["spec"]["name"]: each["metadata"]["name"] for each in manifests(*resources)}
     assert together == {each.name[0]: manifests(each)[0]["metadata"]["name"] for each in resources}

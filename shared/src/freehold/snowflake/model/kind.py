@@ -455,8 +455,7 @@ class Kind(ABC):
     @property
     def needs_deep_observation(self) -> bool:
         """True if an update must not be planned from the SHOW row alone."""
-        suspension = self.suspension
-        return bool(self.update_queries or (suspension and suspension.needed_for and suspension.uses_parameters))
+        return bool(self.update_queries)
 
     @property
     def has_graph(self) -> bool:

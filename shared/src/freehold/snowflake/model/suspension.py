@@ -73,10 +73,9 @@ class Suspension(Part):
     """Rules for suspending a running object temporarily. It is always resumed, even after an error or a crash.
 
     Attributes:
-        is_running: Returns True if the object runs. It can read the SHOW row, `queries`, and the parameters if
-            `uses_parameters` is set. A plan for a new object passes only `CreateOptions.initial_row`.
+        is_running: Returns True if the object runs. It can read the SHOW row and `queries`. A plan for a new object
+            passes only `CreateOptions.initial_row`.
         queries: The queries that `is_running` and `owner_privileges` read.
-        uses_parameters: `is_running` reads SHOW PARAMETERS.
         suspend: Suspends the object. A field that suspends it permanently must use the same statement, which shows that
             the object must not be resumed after an update.
         resume: Resumes the object. It must succeed if the object already runs.
@@ -90,7 +89,6 @@ class Suspension(Part):
 
     is_running: Callable[[Observation], bool]
     queries: tuple[Query, ...] = ()
-    uses_parameters: bool = False
     suspend: Command = Command("SUSPEND")
     resume: Command = Command("RESUME")
     declared: Callable[[Any], bool] = lambda _spec: False
@@ -108,15 +106,8 @@ class Suspension(Part):
             yield "needed_for: the object would never be suspended. Set needed_for or around_transfer"
         if self.owner_privileges and not self.around_transfer:
             yield "owner_privileges: they are checked only for a transfer. Set around_transfer=True"
-        if self.uses_parameters and not declared.parameters:
-            yield "uses_parameters: the kind does not read parameters. Set ShowOptions(parameters=True)"
         if (self.suspend.wait_for or self.resume.wait_for) and (self.around_transfer or self.graph):
             yield "wait_for: it polls only the reconciled object. Remove it, or around_transfer and graph"
-
-    @property
-    def needs_deep_observation(self) -> bool:
-        """True if `is_running` reads more than the SHOW row."""
-        return bool(self.queries) or self.uses_parameters
 
     def resume_step(self, target: Target) -> Step:
         """Return the step that resumes an object, and that runs even if an earlier step fails."""

@@ -7,13 +7,11 @@ from collections.abc import Collection, Iterable, Sequence
 from functools import partial
 
 from freehold.base.concurrency import run_concurrently
-from freehold.snowflake.kinds.common.grant_rows import is_granted_to, show_grants_on
+from freehold.snowflake.kinds.common.grant_rows import show_grants_on
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee, parse_future_row
-from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer.grant_listings import GrantReader
 from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.planner.grants.decision import Held
 from freehold.snowflake.planner.grants.listings import Account
 from freehold.snowflake.planner.grants.reports import FutureGrantLimits, shut_out
 from freehold.snowflake.planner.grants.rule import GrantRule
@@ -37,14 +35,14 @@ async def find_limits(
     allowed = missing - forbidden
     listed = account.grants_of(rules[0].grantee)
     on_databases = {each for each in (*held, *allowed, *listed.rows) if each.future and not each.parts[1:]}
-    disabling = await find_shut_out(reader.observer, allowed)
+    disabling = await _find_shut_out(reader.observer, allowed)
     return FutureGrantLimits(frozenset(forbidden), frozenset(disabling), frozenset(on_databases))
 
 
-async def find_shut_out(observer: Observer, futures: Collection[Grant], revoked: Collection[Held] = ()) -> set[Grant]:
-    """Return the `shut_out` of some missing future grants, once those in `revoked` are gone."""
-    existing = await _read_existing(observer, (each.parts[:1] for each in futures if each.parts[1:]), revoked)
-    existing |= await _read_existing(observer, (each.parts for each in shut_out(futures, existing)), revoked)
+async def _find_shut_out(observer: Observer, futures: Collection[Grant]) -> set[Grant]:
+    """Return the `shut_out` of some missing future grants."""
+    existing = await _read_existing(observer, (each.parts[:1] for each in futures if each.parts[1:]))
+    existing |= await _read_existing(observer, (each.parts for each in shut_out(futures, existing)))
     return shut_out(futures, existing)
 
 
@@ -66,22 +64,15 @@ async def _find_forbidden(reader: GrantReader, account: Account, futures: Collec
     return {each for each in futures if containers.isdisjoint((each.parts, each.parts[:1]))}
 
 
-async def _read_existing(
-    observer: Observer, containers: Iterable[Parts], revoked: Collection[Held]
-) -> set[tuple[str, Parts]]:
+async def _read_existing(observer: Observer, containers: Iterable[Parts]) -> set[tuple[str, Parts]]:
     """Return the object type and the container of the future grants of all roles in some containers."""
 
     async def read(container: Parts) -> set[tuple[str, Parts]]:
         rows = await observer.list_if_visible(show_grants_on(Grant("", "TABLE", container, True).securable), math.inf)
-        parsed = [parse_future_row(row) for row in rows if not any(_is_row_of(each, row) for each in revoked)]
+        parsed = [parse_future_row(row) for row in rows]
         # A row that is not recognized may be a future grant on the database of any type.
         types = SECURABLES if None in parsed and not container[1:] else [each.type for each in parsed if each]
         return {(each, container) for each in types}
 
     found = await run_concurrently([partial(read, each) for each in sorted(set(containers))])
     return set[tuple[str, Parts]]().union(*found)
-
-
-def _is_row_of(held: Held, row: Row) -> bool:
-    grantee, grant = held
-    return parse_future_row(row) == grant and is_granted_to(*grantee, {**row, "granted_to": row["grant_to"]})

@@ -70,16 +70,12 @@ class GrantPlanner:
     Attributes:
         not_before: Listings of objects that were read after this monotonic time are acceptable.
         searched: The listings in which earlier plans have looked for objects. A REVOKE removes the only other trace.
-        planned: The objects that are about to be created, by listing.
-        planned_names: Their names. Their grants are read as if they existed.
         find_clones: Returns the `Account.clones` that some objects are in.
     """
 
     reader: GrantReader
     listings: ObjectListings
     not_before: float
-    planned: Mapping[ListingKey, Collection[Name]] = field(default_factory=dict)
-    planned_names: Collection[Name] = ()
     searched: set[ListingKey] = field(default_factory=set)
     find_clones: Callable[[Collection[Parts]], Mapping[Parts, ClonePeriod]] = lambda _names: {}
 
@@ -119,7 +115,7 @@ class GrantPlanner:
             )
             others = await cluster.list_rules(grantees, only_bulk=only_bulk)
             others += _find_followers(cluster, grantees, rules, others, account.objects)
-            account = await self.with_objects_of(contested, others, account)
+            account = await self._with_objects_of(contested, others, account)
             overlapping = [each for each in others if _may_concern(each, contested, account, has_moved=has_moved)]
             complete = partial(self._complete, cluster, account.objects, rules[0].holder.namespace)
             others = await run_concurrently([partial(complete, each) for each in overlapping])
@@ -137,7 +133,7 @@ class GrantPlanner:
         """Return the grants of a role that none of the rules selects. They need only the state of their claims."""
         # Whatever its permissions are, a rule selects what it has recorded. Usually, no other grant is left.
         denied = [each.with_refused(((),)) for each in rules]
-        account = await self.with_objects_of(listed.candidates, denied, listed.account)
+        account = await self._with_objects_of(listed.candidates, denied, listed.account)
         found = find_undeclared(listed, denied, account)
         if not found.count:
             return found
@@ -145,7 +141,7 @@ class GrantPlanner:
         objects = await self._load(account.objects, lambda _: {("DATABASE", ()), (role.type, role.parts[:-1])})
         if followers := _find_followers(cluster, [role], (), rules, objects):
             rules = [*rules, *followers]
-            objects = (await self.with_objects_of(left, followers, replace(account, objects=objects))).objects
+            objects = (await self._with_objects_of(left, followers, replace(account, objects=objects))).objects
         if any(grantee != role for grantee, _ in left):
             objects = await self._follow([each for each in rules if each.grantee not in account.grants], objects)
         account = replace(account, objects=objects)
@@ -217,8 +213,6 @@ class GrantPlanner:
         while keys := wanted(objects) - objects.listings.keys():
             required = instances.listings_for(patterns, objects)
             added = await self.listings.read(self.reader.observer, keys, self.not_before, required)
-            for key in keys & self.planned.keys():
-                added[key] = replace(added[key], objects=added[key].objects.union(self.planned[key]))
             objects = Objects({**objects.listings, **added})
         return objects
 
@@ -238,12 +232,9 @@ class GrantPlanner:
         async def read(grantee: Grantee) -> GranteeGrants:
             own, whole = selectors[grantee], grantee in searching
             futures = revokes and grantee.type in ROLE_TYPES and any(each.is_pattern for each in own)
-            listed = await self.reader.read(
+            return await self.reader.read(
                 grantee, own, objects.inventory, whole=whole, futures=futures, options=options
             )
-            if planned := {each for each in listed.unreadable if Name(each or grantee.parts) in self.planned_names}:
-                return replace(listed, unreadable=listed.unreadable - planned)
-            return listed
 
         return dict(zip(selectors, await run_concurrently([partial(read, each) for each in selectors]), strict=True))
 
@@ -281,7 +272,7 @@ class GrantPlanner:
                     candidates.pop((other.grantee, grant), None)
         return keys.union(*candidates.values())
 
-    async def with_objects_of(self, grants: Iterable[Held], rules: Sequence[GrantRule], account: Account) -> Account:
+    async def _with_objects_of(self, grants: Iterable[Held], rules: Sequence[GrantRule], account: Account) -> Account:
         """Add the listings that show which of the rules select some grants."""
         places = {grant._replace(parts=(*grant.parts[:-1], "")) if grant.parts[2:] else grant for _, grant in grants}
         selectors = [each for rule in rules for each in rule.selectors]

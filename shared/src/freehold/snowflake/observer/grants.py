@@ -34,7 +34,7 @@ ObserverFactory = Callable[[Name | Binding], Observer]
 
 
 @dataclass(frozen=True, slots=True)
-class GrantExpansion:
+class TransferBatch:
     """The identities of a resource after the ownership of all objects is expanded to each object.
 
     Attributes:
@@ -80,7 +80,7 @@ async def expand_identities(
     visited: Collection[str] = (),
     limit: int | None = None,
     refused: Collection[tuple[str, ...]] = (),
-) -> GrantExpansion:
+) -> TransferBatch:
     """Compute the identities that a resource must claim. The spec's references must be resolved.
 
     Snowflake is queried only for the ownership of all objects, and cached rows read after `not_before` (monotonic) are
@@ -88,7 +88,7 @@ async def expand_identities(
     `refused` schemas. Raises the errors of `list_objects`, and ApiError if a claim cannot be read.
     """
     if not declared or (transfers := await _list_transfers(declared[0].name, observer_for)) is None:
-        return GrantExpansion(tuple(sorted(declared)))
+        return TransferBatch(tuple(sorted(declared)))
     kind = observer_for(declared[0].name).kind
     rows = {replace(declared[0], name=name): row for name, row in transfers.items()}
     own = {each.name: each.spec for each in await store.list_by_holder(holder)}
@@ -107,12 +107,12 @@ async def expand_identities(
         own_claim = claim if claim and claim.spec.holder.is_same(holder) else None
         if claim and not own_claim and await check_liveness(store, claim) is not Liveness.FREE:
             continue
-        if await _is_granted_externally(observer_for(identity.name), spec, own_claim, not_before):
+        if await _is_transferred_externally(observer_for(identity.name), spec, own_claim, not_before):
             released.add(identity.hash)
         else:
             to_claim.add(identity)
     left_alone = frozenset(each.hash for each in rows.keys() - to_claim) - released
-    return GrantExpansion(tuple(sorted(to_claim)), left_alone, claims, len(rows), len(pending) - len(claims))
+    return TransferBatch(tuple(sorted(to_claim)), left_alone, claims, len(rows), len(pending) - len(claims))
 
 
 def _is_transferred(kind: Kind, spec: SnowflakeSpec, row: Row, claim: ClaimSpec | None) -> bool:
@@ -125,7 +125,7 @@ def _is_transferred(kind: Kind, spec: SnowflakeSpec, row: Row, claim: ClaimSpec 
     return claim.settled and values == [hashes.desired_value_hash(kind, spec)]
 
 
-async def _is_granted_externally(
+async def _is_transferred_externally(
     observer: Observer, spec: SnowflakeSpec, own_claim: Claim | None, not_before: float | None
 ) -> bool:
     """Return True if the binding is already satisfied externally, as by a future grant, and stays unmanaged."""
@@ -138,7 +138,7 @@ async def _is_granted_externally(
         return False
     if own_claim and observed.cached:
         # This result releases a claim, so confirm it with an uncached observation.
-        return await _is_granted_externally(observer, spec, own_claim, None)
+        return await _is_transferred_externally(observer, spec, own_claim, None)
     return not diff.diff_fields(observer.kind, spec, observed, tracked=())
 
 
@@ -200,7 +200,7 @@ async def _inspect_transferred_object(observer: Observer) -> tuple[RunningObject
     if reader is None or (suspension := reader.kind.suspension) is None:
         return None, None
     kind, target, graph = reader.kind, reader.target, suspension.graph
-    deep = suspension.needs_deep_observation or kind.show.row_filter is not None
+    deep = bool(suspension.queries) or kind.show.row_filter is not None
     query = graph.query.build(target) if graph else kind.list_query(target).query
     rows = await reader.query(query) if graph or not deep else ()
     reason = graph.transfer_blocker(target, rows) if graph else None

@@ -8,7 +8,7 @@ from freehold.api.annotations import RECONCILE_NOW
 from freehold.base.sql import keywords
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
-from freehold_cli.importers.manifests import RenderOptions, render
+from freehold_cli.importers.manifests import RenderOptions, render_folder
 from freehold_cli.plan.review.snowflake import COST, RULES
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.estate import Estate
@@ -32,7 +32,7 @@ async def adopt(kind: str, *statements: str, without: str = "") -> tuple[Estate,
     estate.warehouse = "W"
     result = await read(estate, "R", kinds=[kind])
     assert not result.failures
-    (manifest,) = build_files(render(result, RenderOptions()))
+    (manifest,) = build_files(render_folder(result, RenderOptions()).files)
     key = estate.apply(
         kind, "x", {name: each for name, each in manifest["spec"].items() if name not in ("useRole", without)}
     )

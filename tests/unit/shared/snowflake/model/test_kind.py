@@ -78,7 +78,6 @@ FEED = ObjectKind(
 )
 PAUSING = Suspension(
     is_running=lambda observation: parameter_value("FEED_PAUSED")(observation) == "false",
-    uses_parameters=True,
     suspend=Command(lambda feed: feed.alter(sql.sql("SET FEED_PAUSED = TRUE"))),
     resume=Command(lambda feed: sql.sql("SELECT RESUME_FEED({name})", name=sql.literal(feed.name.text))),
     around_transfer=True,
@@ -131,7 +130,6 @@ MISTAKES: list[tuple[Kind, dict[str, Any], str]] = [
         {"suspension": Suspension(is_running=bool, needed_for=bool, owner_privileges=lambda _: ())},
         "suspension.owner_privileges: they are checked only for a transfer. Set around_transfer=True",
     ),
-    (FEED, {"suspension": PAUSING, "show": ShowOptions()}, "suspension.uses_parameters: the kind does not read"),
     (
         FEED,
         {"suspension": replace(PAUSING, suspend=Command("SUSPEND", wait_for=("state", "OFF")))},
@@ -251,7 +249,6 @@ def test_update_is_planned_from_the_queries_that_parts_read() -> None:
     ):
         assert kind.needs_deep_observation
         assert diff.required_detail_queries(kind, feed_spec(), ()) == {DESCRIBE.name}
-    assert replace(FEED, suspension=replace(PAUSING, needed_for=bool)).needs_deep_observation
     assert not replace(FEED, suspension=PAUSING).needs_deep_observation
 
 
@@ -316,10 +313,12 @@ async def test_creation_time_comes_from_declared_source() -> None:
 async def test_transfer_uses_declared_commands(
     monkeypatch: pytest.MonkeyPatch, paused: str, expected: list[str]
 ) -> None:
-    monkeypatch.setattr(grants, "KINDS", {"Feed": replace(FEED, suspension=PAUSING)})
+    kind = replace(FEED, queries=(DESCRIBE,), suspension=replace(PAUSING, queries=(DESCRIBE,)))
+    monkeypatch.setattr(grants, "KINDS", {"Feed": kind})
     target = GRANT_OWNERSHIP.target_for(bindings.ownership(bindings.object_part("FEED", *TARGET.parts)))
     spec = GRANT_OWNERSHIP.spec.model_validate({"accountRole": "NEW"})
-    async with ScriptedClient({"SHOW FEEDS": [ROW], "SHOW PARAMETERS IN FEED": paused_parameter(paused)}) as client:
+    results = {"SHOW FEEDS": [ROW], "DESCRIBE FEED": [ROW], "SHOW PARAMETERS IN FEED": paused_parameter(paused)}
+    async with ScriptedClient(results) as client:
         observer = Observer(client, SETTINGS, "R", GRANT_OWNERSHIP, target, TAG)
         plan = await grants.plan_transfer(observer, spec)
     assert not isinstance(plan, Blocked)

@@ -23,7 +23,7 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.grants.access_grants import Grantee
 from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.model.touched import TouchedObject, touched_objects
-from freehold.snowflake.observer.grants import GrantExpansion, expand_bulk_transfers, expand_identities
+from freehold.snowflake.observer.grants import TransferBatch, expand_bulk_transfers, expand_identities
 from freehold.snowflake.observer.retained import object_identity
 from freehold.snowflake.planner.grants.reports import refused_in_schema
 from freehold.snowflake.planner.state import ReconcileInput, ReportDrift
@@ -55,7 +55,7 @@ class TransferHandler(ObjectHandler):
 
     removal_batch: ClassVar[int | None] = TRANSFER_BATCH
 
-    _batch = GrantExpansion(())
+    _batch = TransferBatch(())
 
     async def enforce_consent(self) -> None:
         """Revoke future ownership. That of an existing object cannot be revoked."""
@@ -162,7 +162,7 @@ async def _revoke_future_ownership(claims: Sequence[tuple[RemovedClaim, object]]
 class _TransferPlan(ObjectPlan):
     """The transfers of one batch. `of_all` is True if the spec declares the ownership of all objects."""
 
-    batch: GrantExpansion = field(kw_only=True)
+    batch: TransferBatch = field(kw_only=True)
     of_all: bool = field(kw_only=True)
 
     def in_batch(self) -> AbstractContextManager[None]:

@@ -8,9 +8,9 @@ from typing import Any
 from freehold.api.model import Model, nested_model
 from freehold.api.text import Names, declarations
 from freehold.snowflake.model.kind import Kind, ObjectKind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.observer.remedies import privilege_to_use
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
+from freehold.snowflake.sql.securables import Scope
 
 _SQL_REFERENCE = "https://docs.snowflake.com/en/sql-reference"
 _PAGES = {

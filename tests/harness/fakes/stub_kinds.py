@@ -21,9 +21,10 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Health, ObjectType, Transfer
 from freehold.snowflake.model.fields import checked, prop, ref
 from freehold.snowflake.model.kind import BindingKind, GrantKind, Kind, ObjectKind
-from freehold.snowflake.model.references import BindingsResolver, Scope, resolve_reference
+from freehold.snowflake.model.references import BindingsResolver, resolve_reference
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes, lexer, privileges
+from freehold.snowflake.sql.securables import Scope
 
 
 class TableSpec(InSchemaSpec):

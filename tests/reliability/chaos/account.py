@@ -8,7 +8,7 @@ from typing import Any
 
 from freehold.api.resource import plural
 from freehold.snowflake.model.kind import Kind, ObjectKind
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.sample_manifests import FOREIGN_DATABASE, container_parts
 

@@ -14,8 +14,8 @@ from freehold.claims.model import CLAIM
 from freehold.kube.errors import NotFound
 from freehold.kube.objects import Object
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.registry.declaration import installation_id
+from freehold.snowflake.sql.securables import Scope
 from tests.harness.claim_records import record_of
 from tests.harness.polling import until
 from tests.harness.sample_manifests import PLATFORM_NAMESPACE

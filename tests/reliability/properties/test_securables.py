@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, SecurableType
+from freehold.snowflake.sql.securables import SECURABLES, Scope, SecurableType
 from freehold_devstack.snowflake.engine.dispatch import parse
 from tests.reliability.properties.parsing import TYPES
 
 FUTURE_GRANT_TYPES = [
-    each for each in SECURABLES.values() if each.scope is not SecurableScope.ACCOUNT and each.keyword != "DATABASE ROLE"
+    each for each in SECURABLES.values() if each.scope is not Scope.ACCOUNT and each.keyword != "DATABASE ROLE"
 ]
 
 

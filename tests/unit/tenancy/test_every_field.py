@@ -17,12 +17,12 @@ from freehold.claims.model import CLAIM, Holder, ObjectProof, new_claim
 from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import Scope, find_references
+from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import ObjectSpec
 from freehold.snowflake.model.touched import TouchedObject, accepts_sql
 from freehold.snowflake.provider.allowed_objects import TYPES
 from freehold.snowflake.provider.config import ProviderConfigSpec
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold.snowflake.tenancy.request import AccessRequest
 from tests.harness.fakes.clock import START_TIME
@@ -143,7 +143,7 @@ def _claimable(named: TouchedObject) -> Identity | None:
         manages = not kind.has_bindings and named.type in (kind.object_type, kind.securable, kind.object_class)
         if manages and (named.arguments is not None or not kind.signature):
             return Identity(ACCOUNT.key, kind.object_class, Name(named.name, named.arguments))
-    in_schema = named.type in SECURABLES and SECURABLES[named.type].scope is SecurableScope.SCHEMA
+    in_schema = named.type in SECURABLES and SECURABLES[named.type].scope is Scope.SCHEMA
     return Identity(ACCOUNT.key, "SCHEMA", Name(named.name[:2])) if in_schema or named.type == "INSTANCE" else None
 
 
@@ -211,7 +211,7 @@ def test_every_value_that_is_unique_in_the_account_is_limited() -> None:
 
 def test_every_account_level_type_can_be_listed() -> None:
     managed = {each.object_class for each in OBJECT_KINDS if each.scope is Scope.ACCOUNT}
-    granted = {each.keyword for each in SECURABLES.values() if each.scope is SecurableScope.ACCOUNT}
+    granted = {each.keyword for each in SECURABLES.values() if each.scope is Scope.ACCOUNT}
     assert (managed | granted) - set(TYPES) == {"REPLICATION GROUP"}  # it counts as a failover group
 
 

@@ -13,14 +13,13 @@ from itertools import islice
 
 from freehold.base.identifiers import unquote
 from freehold.snowflake.sql import lexer
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import SECURABLES
 
 Parts = tuple[str, ...]
 """The exact parts of a fully qualified name, outermost first."""
 
-_PARTS_BY_SCOPE = {SecurableScope.ACCOUNT: 1, SecurableScope.DATABASE: 2, SecurableScope.SCHEMA: 3}
 PART_COUNTS = {
-    **{each.keyword: _PARTS_BY_SCOPE[each.scope] for each in SECURABLES.values()},
+    **{each.keyword: each.scope.value for each in SECURABLES.values()},
     "APPLICATION": 1,
     "APPLICATION PACKAGE": 1,
     "APPLICATION ROLE": 2,

@@ -21,7 +21,7 @@ from freehold.snowflake.kinds.grants.object_scope import subtypes_of
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.observation import Observation, Row, parse_argument_types
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.reader import AccountReader, Progress
 
 TOO_MANY_ROWS = frozenset({90153, 90201})

@@ -14,9 +14,10 @@ from freehold.base.identifiers import qualified_as_needed
 from freehold.base.identity import Name
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import Scope, find_secret_references
+from freehold.snowflake.model.references import find_secret_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import dotted_names, touched_objects
+from freehold.snowflake.sql.securables import Scope
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_cli.importers import migration, names, specs
 from freehold_cli.importers.references import Linker, Node, kinds_to_apply_first

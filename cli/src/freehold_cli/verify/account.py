@@ -18,7 +18,6 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import listings
@@ -26,6 +25,7 @@ from freehold.snowflake.planner.grants.decision import Action, Step
 from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.planner.grants.statements import build_statements, exact_steps
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.reader import AccountReader
 from freehold_cli.verify.safety import Limits, is_read
 from freehold_cli.verify.samples import VERIFIED, Samples

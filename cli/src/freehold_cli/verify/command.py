@@ -17,7 +17,7 @@ from typing import TextIO
 import typer
 
 from freehold.base.text import format_names, pluralize
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli import console
 from freehold_cli.login.progress import show_progress
 from freehold_cli.login.run import EXIT_INTERRUPTED, on_signals, run_with_login

@@ -21,7 +21,7 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.codecs import Boolean
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.verify.account import GuardedAccount
 from freehold_cli.verify.safety import Refused
 from freehold_cli.verify.samples import RENAMED_SUFFIX, Manifest, Samples

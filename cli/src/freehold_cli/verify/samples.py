@@ -23,10 +23,11 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope, find_references, find_secret_references
+from freehold.snowflake.model.references import find_references, find_secret_references
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import sql_texts, touched_objects
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.verify.safety import Limits
 from freehold_cli.verify.standalone import NAMESPACE
 

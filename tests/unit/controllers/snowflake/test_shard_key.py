@@ -11,7 +11,7 @@ from freehold.base.context import FencingToken, use_fencing_token
 from freehold.claims.model import CreateAttempt
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 from freehold_controllers.runtime.sharding.owned_shards import NotActive
 from freehold_controllers.snowflake.managed.external import InFlightStatements
 from freehold_controllers.snowflake.shard_key import check_shard, scope_fields, shard_key

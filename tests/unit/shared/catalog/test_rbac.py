@@ -18,8 +18,8 @@ from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.snowflake.model.capabilities import Health, ObjectType
 from freehold.snowflake.model.fields import object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class AlphaSpec(SnowflakeSpec):

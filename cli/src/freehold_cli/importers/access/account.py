@@ -12,8 +12,7 @@ from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.grants.object_scope import ObjectScope
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.model.references import Scope
-from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold_cli.importers.access.folding import Objects
 from freehold_cli.importers.access.listing import GrantReader
 from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database, kind_of

@@ -14,9 +14,9 @@ from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import DESCRIBE
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.provider.config import RegistrySpec
 from freehold.snowflake.registry.markers import marker_name
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.inventory import Inventory, ListedType
 from freehold_cli.importers.reader import TAG, AccountReader, Progress
 

@@ -16,8 +16,8 @@ from freehold.snowflake.model.capabilities import DetailListing, Query
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Row, parse_parameters
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.observer.observer import parse_owner
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.account.scope import ImportScope
 from freehold_cli.importers.inventory import ListedType
 

@@ -10,9 +10,8 @@ from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.planner.role_script import required_account_privileges
-from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
 from freehold.snowflake.tenancy.request import runs_code
 from freehold_cli.importers.access.account import AccountGrants
 from freehold_cli.importers.access.resources import GRANT_KINDS
@@ -26,7 +25,6 @@ from freehold_cli.importers.inventory import ListedObject, ListedType, kind_of
 
 MANAGE_GRANTS = on_account("MANAGE GRANTS")
 
-_BY_PLURAL = {each.plural: each.keyword for each in SECURABLES.values()}
 _IN_CONTAINER = "to read the objects in it"
 
 
@@ -106,7 +104,9 @@ async def _add_object(needs: Needs, details: Details, kind: Kind, listed: Listed
             needs.warehouse.add(kind.name)
         for plural in query.requires:
             if await details.scope.inventory.objects(ListedType(plural, Scope.SCHEMA)):
-                needs.add_filtered(f"APPLY {_BY_PLURAL[plural]}", f"the objects that have {plural.lower()}")
+                needs.add_filtered(
+                    f"APPLY {type_for_plural(plural).keyword}", f"the objects that have {plural.lower()}"
+                )
 
 
 async def _add_bindings(needs: Needs, scope: ImportScope, details: Details) -> None:

@@ -8,8 +8,7 @@ from dataclasses import replace
 
 from freehold.base.text import format_names
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.references import Scope
-from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, Scope
 from freehold_cli.importers.account.bindings import BindingImporter
 from freehold_cli.importers.account.details import Details
 from freehold_cli.importers.account.needs import describe_filtered, find_needs
@@ -109,9 +108,9 @@ async def objects_without_kind(scope: ImportScope) -> tuple[tuple[str, ListedObj
         return ()
     managed = {each.securable for each in KINDS.values()}
     types = [
-        (each.keyword, ListedType(each.plural, Scope.SCHEMA if each.scope is SecurableScope.SCHEMA else Scope.ACCOUNT))
+        (each.keyword, ListedType(each.plural, Scope.SCHEMA if each.scope is Scope.SCHEMA else Scope.ACCOUNT))
         for each in SECURABLES.values()
-        if each.keyword not in managed and (each.plural in SCHEMA_LISTINGS or each.scope is SecurableScope.ACCOUNT)
+        if each.keyword not in managed and (each.plural in SCHEMA_LISTINGS or each.scope is Scope.ACCOUNT)
     ]
     listings = await scope.progress.map("Listing objects", lambda each: scope.listed(each[1], each[0]), types)
     return tuple(

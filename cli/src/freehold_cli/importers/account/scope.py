@@ -15,8 +15,8 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.replication.names import is_local_replica
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.unknown_properties import HarmlessValues
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.account.claimed import Claimed
 from freehold_cli.importers.account.roles import RoleGrants
 from freehold_cli.importers.inventory import (

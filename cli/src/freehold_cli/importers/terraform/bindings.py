@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from freehold.api.resource import plural
 from freehold.base.identifiers import qualified_as_needed, quote, split
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold_cli.importers.terraform.draft import (
     NO_FIELD,
     Draft,
@@ -66,7 +66,7 @@ def legacy_grant(object_type: str, draft: Draft) -> Iterator[Draft]:
     values = draft.values
     if object_type == "ACCOUNT":
         values["on_account"] = True
-    elif SECURABLES[object_type].scope is SecurableScope.ACCOUNT:
+    elif SECURABLES[object_type].scope is Scope.ACCOUNT:
         values["on_account_object"] = {"object_type": object_type, "object_name": name or database}
     elif object_type == "SCHEMA":
         one = {"schema_name": joined_name(database, schema)}

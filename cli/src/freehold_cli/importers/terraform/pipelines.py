@@ -8,7 +8,7 @@ from typing import Any
 
 from freehold.base.identifiers import InvalidName, qualified_as_needed, quote, split, unquote
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.terraform.attributes import find_field
 from freehold_cli.importers.terraform.draft import SECRET, Draft, Omission, chosen_block, name_parts
 from freehold_cli.importers.terraform.objects import schedule

@@ -34,7 +34,6 @@ from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUM
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec, clone_source
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.observer import observer
@@ -42,6 +41,7 @@ from freehold.snowflake.observer.preflight import find_create_blocker
 from freehold.snowflake.planner import diff, hashes
 from freehold.snowflake.planner.state import Absence, NameTaken, ObservedState, RecordOwnership, has_pending_create
 from freehold.snowflake.sql.privileges import ownership_remedy
+from freehold.snowflake.sql.securables import Scope
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.clones import source

@@ -30,9 +30,9 @@ from freehold.snowflake.model.observation import (
     Row,
 )
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Listing, Step
+from freehold.snowflake.sql.securables import Scope
 
 S_contra = TypeVar("S_contra", bound=SnowflakeSpec, contravariant=True)
 

@@ -90,7 +90,6 @@ from freehold.snowflake.model.references import (
     NamedKind,
     NamePartsResolver,
     NamesResolver,
-    Scope,
     resolve_container,
 )
 from freehold.snowflake.model.spec import (
@@ -107,6 +106,7 @@ from freehold.snowflake.model.spec import (
 from freehold.snowflake.model.steps import Step
 from freehold.snowflake.model.suspension import Suspension
 from freehold.snowflake.sql.datatypes import InvalidDataType, signature
+from freehold.snowflake.sql.securables import Scope
 
 MAX_STATUS_VALUE_BYTES = 1024
 """Maximum size of a SHOW value in the status, in bytes. A long comment is already in the spec."""

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Generator, Iterator, Mapping
 from dataclasses import replace
-from enum import Enum
 from functools import cache
 from typing import Any, Protocol, TypeVar
 
@@ -25,15 +24,7 @@ from freehold.base.identity import Binding, Name
 from freehold.snowflake.model.property import Property, ReferenceTarget, spec_fields
 from freehold.snowflake.model.secrets import SecretInput
 from freehold.snowflake.model.spec import SnowflakeSpec
-
-
-class Scope(Enum):
-    """The container of an object. The value is the number of parts in the object's name."""
-
-    ACCOUNT = 1
-    DATABASE = 2
-    SCHEMA = 3
-
+from freehold.snowflake.sql.securables import Scope
 
 NamePartsResolver = Generator[ResourceRef, SnowflakeSpec, tuple[str, ...]]
 """Generator that yields references, receives their specs and returns name parts. The caller does the I/O."""

@@ -32,11 +32,11 @@ from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.state import Absence
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.securables import Scope
 
 QueryFunction = Callable[[Sql], Awaitable[Sequence[Row]]]
 """Runs a query and returns its rows."""

@@ -16,11 +16,11 @@ from freehold.base.identifiers import printed_forms
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import PrivilegeHint, SnowflakeError, parse_privilege_hint
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.role_script import build_account_grant
 from freehold.snowflake.sql.privileges import ownership_remedy
+from freehold.snowflake.sql.securables import Scope
 
 _REFUSED_OBJECT = re.compile(r"to operate on (?P<noun>\w+) '(?P<name>.{0,1024}?)'")
 _HIDDEN_OBJECT = re.compile(r"\b(?P<noun>\w+) '(?P<name>.{0,1024}?)' does not exist or not authorized")

@@ -12,10 +12,10 @@ from dataclasses import dataclass
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold.snowflake.sql.privileges import reaches_whole_account
+from freehold.snowflake.sql.securables import Scope
 
 REPORT_PRIVILEGE = "MANAGE GRANTS"
 """The account privilege with which SHOW lists all objects, all grants and all columns of all users."""

@@ -59,7 +59,7 @@ _PRIVILEGES_BY_TYPE: Mapping[str, Collection[str] | None] = {
 """Privileges by object type, excluding CREATE privileges. None if they are not documented."""
 
 _CONTAINER_BY_CREATE_PRIVILEGE: Mapping[str, str] = {
-    **{f"CREATE {each.keyword}": each.scope.upper() for each in SECURABLES.values()},
+    **{f"CREATE {each.keyword}": each.scope.name for each in SECURABLES.values()},
     **{each: "ACCOUNT" for each in _ACCOUNTADMIN_ONLY if each.startswith("CREATE ")},
     **dict.fromkeys(("CREATE ORGANIZATION LISTING", "CREATE ORGANIZATION PROFILE"), "ACCOUNT"),
     "CREATE DATA EXCHANGE LISTING": "ACCOUNT",

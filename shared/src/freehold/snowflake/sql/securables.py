@@ -8,17 +8,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from enum import StrEnum
+from enum import Enum
 
 from freehold.base.identifiers import InvalidName
 
 
-class SecurableScope(StrEnum):
-    """The container of an object type."""
+class Scope(Enum):
+    """The container of an object. The value is the number of parts in the object's name."""
 
-    ACCOUNT = "account"
-    DATABASE = "database"
-    SCHEMA = "schema"
+    ACCOUNT = 1
+    DATABASE = 2
+    SCHEMA = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class SecurableType:
 
     keyword: str
     privileges: tuple[str, ...] | None
-    scope: SecurableScope = SecurableScope.SCHEMA
+    scope: Scope = Scope.SCHEMA
     show_name: str = ""
     grantable: bool = True
     transferable: bool = True
@@ -67,36 +67,32 @@ _OPERATION_PRIVILEGES = ("APPLYBUDGET", "MONITOR", "OPERATE")
 _USAGE_PRIVILEGES = ("MODIFY", "MONITOR", "USAGE")
 
 _ACCOUNT_TYPES = (
-    SecurableType("COMPUTE POOL", ("MODIFY", "MONITOR", "OPERATE", "USAGE"), SecurableScope.ACCOUNT),
-    SecurableType("CONNECTION", ("FAILOVER",), SecurableScope.ACCOUNT, transferable=False),
-    SecurableType(
-        "DATABASE", (*_CONTAINER_PRIVILEGES, "IMPORTED PRIVILEGES", "REFERENCE_USAGE"), SecurableScope.ACCOUNT
-    ),
-    SecurableType("EXTERNAL VOLUME", ("USAGE",), SecurableScope.ACCOUNT, show_name="VOLUME"),
-    SecurableType("FAILOVER GROUP", ("FAILOVER", *_REPLICATION_PRIVILEGES), SecurableScope.ACCOUNT),
-    SecurableType("INTEGRATION", ("USAGE", "USE_ANY_ROLE"), SecurableScope.ACCOUNT),
-    SecurableType("NETWORK POLICY", ("USAGE",), SecurableScope.ACCOUNT, grantable=False),
-    SecurableType("REPLICATION GROUP", _REPLICATION_PRIVILEGES, SecurableScope.ACCOUNT),
-    SecurableType("RESOURCE MONITOR", ("MODIFY", "MONITOR"), SecurableScope.ACCOUNT),
-    SecurableType("ROLE", (), SecurableScope.ACCOUNT, grantable=False),
-    SecurableType("SHARE", (), SecurableScope.ACCOUNT, grantable=False, transferable=False),
-    SecurableType("SNOWFLAKE INTELLIGENCE", ("MODIFY", "USAGE"), SecurableScope.ACCOUNT),
+    SecurableType("COMPUTE POOL", ("MODIFY", "MONITOR", "OPERATE", "USAGE"), Scope.ACCOUNT),
+    SecurableType("CONNECTION", ("FAILOVER",), Scope.ACCOUNT, transferable=False),
+    SecurableType("DATABASE", (*_CONTAINER_PRIVILEGES, "IMPORTED PRIVILEGES", "REFERENCE_USAGE"), Scope.ACCOUNT),
+    SecurableType("EXTERNAL VOLUME", ("USAGE",), Scope.ACCOUNT, show_name="VOLUME"),
+    SecurableType("FAILOVER GROUP", ("FAILOVER", *_REPLICATION_PRIVILEGES), Scope.ACCOUNT),
+    SecurableType("INTEGRATION", ("USAGE", "USE_ANY_ROLE"), Scope.ACCOUNT),
+    SecurableType("NETWORK POLICY", ("USAGE",), Scope.ACCOUNT, grantable=False),
+    SecurableType("REPLICATION GROUP", _REPLICATION_PRIVILEGES, Scope.ACCOUNT),
+    SecurableType("RESOURCE MONITOR", ("MODIFY", "MONITOR"), Scope.ACCOUNT),
+    SecurableType("ROLE", (), Scope.ACCOUNT, grantable=False),
+    SecurableType("SHARE", (), Scope.ACCOUNT, grantable=False, transferable=False),
+    SecurableType("SNOWFLAKE INTELLIGENCE", ("MODIFY", "USAGE"), Scope.ACCOUNT),
     SecurableType(
         "USER",
         ("IMPERSONATE", "MODIFY", "MODIFY PROGRAMMATIC AUTHENTICATION METHODS", "MONITOR"),
-        SecurableScope.ACCOUNT,
+        Scope.ACCOUNT,
     ),
-    SecurableType(
-        "WAREHOUSE", (*_OPERATION_PRIVILEGES, "MANAGE ATTACHED TABLES", "MODIFY", "USAGE"), SecurableScope.ACCOUNT
-    ),
+    SecurableType("WAREHOUSE", (*_OPERATION_PRIVILEGES, "MANAGE ATTACHED TABLES", "MODIFY", "USAGE"), Scope.ACCOUNT),
 )
 
 _DATABASE_TYPES = (
-    SecurableType("DATABASE ROLE", (), SecurableScope.DATABASE, grantable=False),
+    SecurableType("DATABASE ROLE", (), Scope.DATABASE, grantable=False),
     SecurableType(
         "SCHEMA",
         (*_CONTAINER_PRIVILEGES, "ADD SEARCH OPTIMIZATION"),
-        SecurableScope.DATABASE,
+        Scope.DATABASE,
         supports_future_ownership=True,
     ),
 )
@@ -186,10 +182,13 @@ PROVIDER_BY_ROLE_TYPE = {f"{each} ROLE": each for each in ("APPLICATION", "SERVI
 
 LISTED_TYPES = {
     **SECURABLES,
-    "APPLICATION": SecurableType("APPLICATION", (), SecurableScope.ACCOUNT),
+    "APPLICATION": SecurableType("APPLICATION", (), Scope.ACCOUNT),
     **{each: SecurableType(each, ()) for each in CLASSES},
 }
 """All types that a grant can name and SHOW can list. Applications and instances have roles instead of privileges."""
+
+ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
+"""The types whose names include argument types."""
 
 _TYPE_BY_PLURAL = {each.plural: each for each in SECURABLES.values()}
 

@@ -24,9 +24,8 @@ from freehold.snowflake.model.touched import TouchedObject, accepts_sql, sql_tex
 from freehold.snowflake.planner.hashes import names_recreation
 from freehold.snowflake.sql import expressions
 from freehold.snowflake.sql.bindings import INHERITED, PART_TYPES
-from freehold.snowflake.sql.securables import INSTANCE, PROVIDER_BY_ROLE_TYPE, SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import INSTANCE, PROVIDER_BY_ROLE_TYPE, SECURABLES
 
-_DEPTHS = {SecurableScope.ACCOUNT: 1, SecurableScope.DATABASE: 2, SecurableScope.SCHEMA: 3}
 _PARTS_OF_OBJECTS = frozenset({*PROVIDER_BY_ROLE_TYPE, *PART_TYPES})
 _BUILT_IN_TYPES = frozenset({"DATA METRIC FUNCTION", "ARTIFACT REPOSITORY"})
 """Types of which the database SNOWFLAKE has objects that every role may use."""
@@ -306,7 +305,7 @@ def field_path(touched: TouchedObject) -> str:
 def depth_of(touched: TouchedObject) -> int:
     """Return the number of parts in the full name of an object: 1 in the account, 2 in a database, 3 in a schema."""
     securable = SECURABLES.get(touched.type)
-    return _DEPTHS[securable.scope] if securable else len(touched.name)
+    return securable.scope.value if securable else len(touched.name)
 
 
 def _needs_permission(touched: TouchedObject) -> bool:

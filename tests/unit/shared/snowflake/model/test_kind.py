@@ -45,7 +45,7 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.fields import comment, parameter
 from freehold.snowflake.model.kind import InvalidKind, Kind, ObjectKind
 from freehold.snowflake.model.observation import Observation, Parameter, Row, parameter_value
-from freehold.snowflake.model.references import Scope, names_to_warn_about, warns_on_drop
+from freehold.snowflake.model.references import names_to_warn_about, warns_on_drop
 from freehold.snowflake.model.spec import InSchemaSpec, SnowflakeSpec
 from freehold.snowflake.model.steps import DetachPlan
 from freehold.snowflake.model.suspension import AnyChangeExcept, Command, Graph, Suspension
@@ -58,6 +58,7 @@ from freehold.snowflake.planner.state import Absence, ReconcileInput, Update
 from freehold.snowflake.planner.statements import build_alter
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.securables import Scope
 from tests.harness.fakes.snowflake_client import SETTINGS, StubConnection
 
 

@@ -10,8 +10,9 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.fields import identifying, object_name, prop, ref
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Change
-from freehold.snowflake.model.references import Scope, find_references, with_resolved_names
+from freehold.snowflake.model.references import find_references, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class Masking(Model):

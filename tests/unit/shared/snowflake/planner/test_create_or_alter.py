@@ -15,9 +15,9 @@ from freehold.snowflake.model.fields import clause, comment, object_name, parame
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Parameter, column
 from freehold.snowflake.model.property import Change
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import diff, statements
+from freehold.snowflake.sql.securables import Scope
 from freehold_devstack.snowflake.engine.dispatch import parse
 from freehold_devstack.snowflake.objects import load
 

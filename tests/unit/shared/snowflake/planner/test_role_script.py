@@ -9,9 +9,9 @@ from typer.testing import CliRunner
 
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold.snowflake.planner.role_script import ScriptGrant, render_script, required_grants, system_role_notes
+from freehold.snowflake.sql.securables import Scope
 from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount

@@ -22,8 +22,8 @@ from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import comment, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.property import Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 _ProfileText = Annotated[Text, Field(min_length=1, max_length=1024)]
 

@@ -13,8 +13,8 @@ from freehold.snowflake.model.capabilities import DESCRIBE, Health, ObjectType, 
 from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.property import KEEP, Change
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class MCPServerSpec(InSchemaSpec):

@@ -37,9 +37,9 @@ from freehold.snowflake.model.fields import Options, clause, comment, diffed, pr
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_property
 from freehold.snowflake.model.property import Change, ItemDiff
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.securables import Scope
 
 _Values = dict[str, Any]
 """The fields of an item that are set, by manifest name."""

@@ -43,9 +43,9 @@ from freehold.snowflake.model.observation import (
 from freehold.snowflake.model.property import (
     Change,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec
 from freehold.snowflake.model.suspension import Command, Suspension
+from freehold.snowflake.sql.securables import Scope
 
 _Family = Annotated[Text, Field(pattern=r"^[A-Z][A-Z0-9_]*$", max_length=64)]
 _NEED_SUSPENSION = ("instanceFamily", "placementGroup")

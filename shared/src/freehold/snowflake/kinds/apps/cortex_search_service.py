@@ -55,9 +55,9 @@ from freehold.snowflake.model.property import (
     Target,
     set_to,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.securables import Scope
 
 _Column = Annotated[str, Content.PART_NAME, Field(pattern=r"^[A-Z_][A-Z0-9_]*$", max_length=255)]
 """A column of the query. Snowflake supports only names that need no quotes, and they are sent without them."""

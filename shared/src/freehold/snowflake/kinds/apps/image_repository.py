@@ -28,8 +28,8 @@ from freehold.snowflake.model.property import (
     Change,
     set_to,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class ImageRepositorySpec(InSchemaSpec):

@@ -39,8 +39,8 @@ from freehold.snowflake.model.property import (
     Change,
     set_to,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
+from freehold.snowflake.sql.securables import Scope
 
 _DEFAULT_IDLE_SECONDS = 1800
 

@@ -49,8 +49,8 @@ from freehold.snowflake.model.property import (
     Change,
     set_to,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 _MAX_SPECIFICATION_LENGTH = 65_536
 _MAX_INSTANCES = 10_000

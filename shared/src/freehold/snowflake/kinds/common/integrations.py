@@ -16,8 +16,8 @@ from freehold.snowflake.model.fields import described, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, FieldReader, Observation
 from freehold.snowflake.model.property import KEEP
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, SnowflakeSpec
+from freehold.snowflake.sql.securables import Scope
 
 INTEGRATION_COLUMNS = frozenset({
     "type", "category",

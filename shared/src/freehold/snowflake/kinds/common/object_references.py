@@ -17,11 +17,11 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import bindings, datatypes
 from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.securables import ROUTINE_TYPES
 
 SecurableResolver = Generator[ResourceRef, SnowflakeSpec, BindingPart]
 """Generator that resolves the securable of a grant. It is driven like `NamePartsResolver`."""
 
-_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
 _ROUTINE_SIGNATURE = re.compile(r'((?:"[^"]*"|[^"(]|(?!))++)\((.*)\)', re.DOTALL)
 
 RULES = (
@@ -92,7 +92,7 @@ def errors_at(path: str) -> Iterator[None]:
 
 def parse_object_name(object_type: str, text: str) -> BindingPart:
     """Parse the qualified name of a schema-level object, with any argument types. Raise InvalidName if invalid."""
-    if object_type not in _ROUTINE_TYPES:
+    if object_type not in ROUTINE_TYPES:
         return bindings.object_part(object_type, *split_in_schema(text))
     routine = _ROUTINE_SIGNATURE.fullmatch(text)
     if routine is None:

@@ -31,8 +31,8 @@ from freehold.snowflake.model.fields import object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, TO_NULL, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec
+from freehold.snowflake.sql.securables import Scope
 
 IMMEDIATELY = "IMMEDIATELY"
 

@@ -37,10 +37,10 @@ from freehold.snowflake.model.fields import comment, custom, object_name, parame
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row, column
 from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.model.suspension import Command, Suspension
+from freehold.snowflake.sql.securables import Scope
 
 ADAPTIVE = "ADAPTIVE"
 INTERACTIVE = "INTERACTIVE"

@@ -39,9 +39,9 @@ from freehold.snowflake.model.fields import Options, comment, custom, object_nam
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
+from freehold.snowflake.sql.securables import Scope
 
 _CONFIG = Query(
     "config",

@@ -43,9 +43,9 @@ from freehold.snowflake.model.fields import action, comment, custom, keyword, ob
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import ClausePosition, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ClonableSpec, CloneSource
 from freehold.snowflake.model.steps import Step
+from freehold.snowflake.sql.securables import Scope
 
 
 class ReplicationTarget(Model):

@@ -37,8 +37,8 @@ from freehold.snowflake.model.fields import (
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import option
 from freehold.snowflake.model.property import ClausePosition, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ClonableSpec, CloneSource, MovableSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 def _alter_managed_access(target: Target, desired: bool | None, _observed: object) -> Sequence[Sql]:

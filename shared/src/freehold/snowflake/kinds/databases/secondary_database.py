@@ -32,7 +32,7 @@ from freehold.snowflake.model.fields import comment, custom, keyword, object_nam
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Unknown
 from freehold.snowflake.model.property import KEEP, ClausePosition
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 
 
 def _observe_primary(observation: Observation) -> object:

@@ -27,8 +27,8 @@ from freehold.snowflake.model.fields import comment, items, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, AlterAction, Change, ItemDiff
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec
+from freehold.snowflake.sql.securables import Scope
 
 _MAX_LISTED_ACCOUNTS = 3
 """Maximum number of consumer accounts that SHOW SHARES lists per share."""

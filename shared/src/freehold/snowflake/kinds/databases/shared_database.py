@@ -29,7 +29,7 @@ from freehold.snowflake.model.fields import comment, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Property, spec_fields
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 
 _REVOKED = "<revoked>"
 """The origin that SHOW DATABASES reports after the provider revokes the share."""

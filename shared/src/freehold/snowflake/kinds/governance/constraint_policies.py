@@ -11,8 +11,8 @@ from freehold.snowflake.kinds.governance import _policy_body
 from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, DropOptions, Health, ObjectType, ShowOptions
 from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class AggregationPolicySpec(RenamableSpec, InSchemaSpec):

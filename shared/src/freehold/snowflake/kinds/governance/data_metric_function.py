@@ -30,9 +30,9 @@ from freehold.snowflake.model.fields import custom
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import column
 from freehold.snowflake.model.property import Change, ClausePosition, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.sql import datatypes
+from freehold.snowflake.sql.securables import Scope
 
 
 class TableArgument(Model):

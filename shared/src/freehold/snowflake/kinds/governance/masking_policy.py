@@ -15,10 +15,10 @@ from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, DropOp
 from freehold.snowflake.model.fields import clause, comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.sql import datatypes
 from freehold.snowflake.sql.datatypes import InvalidDataType
+from freehold.snowflake.sql.securables import Scope
 
 _EXEMPT = "EXEMPT_OTHER_POLICIES"
 

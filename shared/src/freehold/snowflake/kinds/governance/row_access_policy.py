@@ -10,8 +10,8 @@ from freehold.snowflake.kinds.governance._policy_body import Argument
 from freehold.snowflake.model.capabilities import DESCRIBE, DropOptions, Health, ObjectType
 from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class RowAccessPolicySpec(RenamableSpec, InSchemaSpec):

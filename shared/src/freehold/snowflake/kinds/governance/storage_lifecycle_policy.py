@@ -30,8 +30,8 @@ from freehold.snowflake.model.fields import comment, identifying, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import describe_column, is_blank
 from freehold.snowflake.model.property import KEEP
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
+from freehold.snowflake.sql.securables import Scope
 
 _TYPE = STORAGE_LIFECYCLE.sql_type
 

@@ -37,9 +37,9 @@ from freehold.snowflake.model.property import (
     ItemDiff,
     Target,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
+from freehold.snowflake.sql.securables import Scope
 
 TagValue = Annotated[Text, StringConstraints(min_length=1, max_length=256)]
 """A tag value."""

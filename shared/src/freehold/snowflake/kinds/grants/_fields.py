@@ -17,11 +17,11 @@ from freehold.snowflake.kinds.common import object_references
 from freehold.snowflake.model.fields import checked, prop, ref
 from freehold.snowflake.model.property import set_to
 from freehold.snowflake.model.spec import GranteeSpec
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, check_plural, keywords, plurals
+from freehold.snowflake.sql.securables import SECURABLES, Scope, check_plural, keywords, plurals
 
 _GRANTABLE = tuple(each for each in SECURABLES.values() if each.grantable)
-_IN_ACCOUNT = tuple(each for each in _GRANTABLE if each.scope is SecurableScope.ACCOUNT)
-_IN_SCHEMAS = tuple(each for each in _GRANTABLE if each.scope is SecurableScope.SCHEMA)
+_IN_ACCOUNT = tuple(each for each in _GRANTABLE if each.scope is Scope.ACCOUNT)
+_IN_SCHEMAS = tuple(each for each in _GRANTABLE if each.scope is Scope.SCHEMA)
 
 AccountObjectType = Annotated[str, OneOf(keywords(_IN_ACCOUNT))]
 """Account-level object types that support privileges."""

@@ -16,7 +16,7 @@ from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, name
 from freehold.snowflake.kinds.grants.access_grants import MEMBER, OWNERSHIP, ROLE_TYPES, Grant, role_part
 from freehold.snowflake.kinds.grants.access_levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS
 from freehold.snowflake.sql.privileges import show_grants_names
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, type_for_plural
+from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
 
 Parts = tuple[str, ...]
 
@@ -148,7 +148,7 @@ class Selector:
     @property
     def reaches_schemas(self) -> bool:
         """True for a future or inherited grant on a database that applies inside each of its schemas."""
-        return self.on_container and len(self.parts) == 1 and SECURABLES[self.type].scope is SecurableScope.SCHEMA
+        return self.on_container and len(self.parts) == 1 and SECURABLES[self.type].scope is Scope.SCHEMA
 
     @cached_property
     def shown_privileges(self) -> Mapping[str, str]:

@@ -18,7 +18,14 @@ from freehold.snowflake.kinds.common.grant_rows import is_inherited, normalize_t
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
-from freehold.snowflake.sql.securables import INSTANCE, LISTED_TYPES, PROVIDER_BY_ROLE_TYPE, SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import (
+    INSTANCE,
+    LISTED_TYPES,
+    PROVIDER_BY_ROLE_TYPE,
+    ROUTINE_TYPES,
+    SECURABLES,
+    Scope,
+)
 
 OWNERSHIP = "OWNERSHIP"
 MEMBER = "MEMBER"
@@ -30,8 +37,6 @@ _PROVIDED_ROLE = "ROLE "
 """Start of the privilege that names an application role, a service role or an instance role."""
 
 TYPE_BY_SHOWN = {name: each.keyword for each in SECURABLES.values() for name in (each.show_name, each.keyword) if name}
-_DEPTHS = {SecurableScope.ACCOUNT: 1, SecurableScope.DATABASE: 2, SecurableScope.SCHEMA: 3}
-_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
 
 
 def role_part(parts: tuple[str, ...]) -> BindingPart:
@@ -50,7 +55,7 @@ def container_part(parts: tuple[str, ...]) -> BindingPart:
 
 def depth_of(object_type: str) -> int:
     """Return the number of parts in the name of a securable."""
-    return _DEPTHS[LISTED_TYPES[object_type].scope]
+    return LISTED_TYPES[object_type].scope.value
 
 
 class Grantee(NamedTuple):
@@ -216,7 +221,7 @@ def parse_provided_role(role_type: str, shown: str) -> Grant | None:
 
 
 def _provider_depth(object_type: str) -> int:
-    return _DEPTHS[SecurableScope.SCHEMA] if object_type == INSTANCE else depth_of(object_type)
+    return Scope.SCHEMA.value if object_type == INSTANCE else depth_of(object_type)
 
 
 def roles_of_owner(grants: Iterable[Grant], rows: Iterable[Row]) -> set[Grant]:
@@ -248,7 +253,7 @@ def _parse_securable(shown_type: str, shown: str) -> tuple[str, tuple[str, ...],
         return "DATABASE", (shown,), None
     if (object_type := TYPE_BY_SHOWN.get(normalize_type(shown_type))) is None:
         return None
-    if object_type in _ROUTINE_TYPES:
+    if object_type in ROUTINE_TYPES:
         name = parse_shown_routine(shown)
         return (object_type, name.parts, name.arguments) if name else None
     parts = _parse_name(shown, depth_of(object_type))

@@ -42,7 +42,7 @@ from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
 from freehold.snowflake.sql.securables import (
     SECURABLES,
-    SecurableScope,
+    Scope,
     check_plural,
     keywords,
     plurals,
@@ -59,15 +59,15 @@ FutureOwnershipPlural = Annotated[
 ]
 """Plural object types that support future ownership grants."""
 
-_BULK_TRANSFERABLE = (each for each in _TRANSFERABLE if each.scope is not SecurableScope.ACCOUNT and each.supports_all)
+_BULK_TRANSFERABLE = (each for each in _TRANSFERABLE if each.scope is not Scope.ACCOUNT and each.supports_all)
 
 BulkOwnershipPlural = Annotated[
     str, OneOf(plurals(each for each in _BULK_TRANSFERABLE if each.keyword not in ("DATABASE ROLE", "PIPE")))
 ]
 """Plural object types that support bulk transfers. Pipes are excluded because each must be paused first."""
 
-_IN_ACCOUNT = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.ACCOUNT))
-_IN_DATABASE = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is SecurableScope.DATABASE))
+_IN_ACCOUNT = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is Scope.ACCOUNT))
+_IN_DATABASE = frozenset(keywords(each for each in _TRANSFERABLE if each.scope is Scope.DATABASE))
 
 _TRANSFER_WARNINGS: Mapping[str, str] = {
     "TASK": "a scheduled task is suspended for the transfer and then resumed, so the new owner needs EXECUTE TASK and "

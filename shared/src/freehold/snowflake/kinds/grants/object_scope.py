@@ -17,10 +17,9 @@ from freehold.base.sql import Sql
 from freehold.snowflake.model import observation
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings
-from freehold.snowflake.sql.securables import SecurableScope, SecurableType, type_for_plural
+from freehold.snowflake.sql.securables import ROUTINE_TYPES, Scope, SecurableType, type_for_plural
 
 _OWNERSHIP_OF_ALL = re.compile(r"OWNERSHIP ON ALL (.{1,255}) IN (?:DATABASE|SCHEMA)")
-_ROUTINE_TYPES = frozenset({"DATA METRIC FUNCTION", "FUNCTION", "PROCEDURE"})
 _SUBTYPE_COLUMNS: Mapping[str, str] = {
     "is_data_metric": "DATA METRIC FUNCTION",
     "is_dynamic": "DYNAMIC TABLE",
@@ -47,12 +46,12 @@ class ObjectScope:
     @property
     def is_on_routines(self) -> bool:
         """True if the names of the objects include argument types."""
-        return self.type.keyword in _ROUTINE_TYPES
+        return self.type.keyword in ROUTINE_TYPES
 
     @property
     def spans_schemas(self) -> bool:
         """True if the objects are in the schemas of the container, and not directly in it."""
-        return self.type.scope is SecurableScope.SCHEMA and len(self.container) == 1
+        return self.type.scope is Scope.SCHEMA and len(self.container) == 1
 
     def query(self, like: str | None = None) -> Sql:
         """Build the SHOW statement that lists the objects, or only those whose name resembles `like`."""
@@ -77,7 +76,7 @@ class ObjectScope:
 
     def applies_to(self, row: Row) -> bool:
         """Return True if ON ALL applies to the object in a row of `query`."""
-        schema = row["name"] if self.type.scope is SecurableScope.DATABASE else row.get("schema_name")
+        schema = row["name"] if self.type.scope is Scope.DATABASE else row.get("schema_name")
         if schema == "INFORMATION_SCHEMA" or row.get("is_builtin") == "Y" or str(row.get("kind")).endswith("TEMPORARY"):
             return False
         subtypes = subtypes_of(row)

@@ -62,7 +62,7 @@ from freehold.snowflake.model.spec import GranteeSpec
 from freehold.snowflake.model.touched import name_warning
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.privileges import privilege_warnings, single_privilege_error
-from freehold.snowflake.sql.securables import SECURABLES, SecurableScope, check_plural, keywords
+from freehold.snowflake.sql.securables import SECURABLES, Scope, check_plural, keywords
 
 MAX_ENTRIES = 1000
 """Limit on the entries of all lists together. Each has a claim."""
@@ -353,7 +353,7 @@ def _split(object_type: str, text: str) -> Parts:
 
 def _parse_name(object_type: str, text: str) -> Named:
     securable = SECURABLES[object_type]
-    in_schema = securable.scope is SecurableScope.SCHEMA
+    in_schema = securable.scope is Scope.SCHEMA
     if not is_pattern(split_exact_signature(text)):
         name = parse_object_name(object_type, text)[1] if in_schema else None
         return name if isinstance(name, Named) else Named(_split(object_type, text))

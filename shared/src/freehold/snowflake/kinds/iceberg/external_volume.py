@@ -32,8 +32,8 @@ from freehold.snowflake.model.fields import comment, items, object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, Observation
 from freehold.snowflake.model.property import ClausePosition, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class ExternalVolumeSpec(ObjectSpec):

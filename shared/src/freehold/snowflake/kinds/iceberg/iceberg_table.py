@@ -60,7 +60,7 @@ from freehold.snowflake.model.observation import (
     describe_property,
 )
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, set_to, spec_fields
-from freehold.snowflake.model.references import Scope
+from freehold.snowflake.sql.securables import Scope
 
 _MANAGED, _SNOWFLAKE = "MANAGED", "SNOWFLAKE"
 

@@ -24,8 +24,8 @@ from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import custom, name_in_schema, prop, ref
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_group
 from freehold.snowflake.model.property import Reset, Target, spec_fields
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.steps import FieldDiff, Step
+from freehold.snowflake.sql.securables import Scope
 
 STAGE_COLUMNS = frozenset({
     "type", "region", "cloud", "has_credentials", "notification_channel", "directory_enabled",

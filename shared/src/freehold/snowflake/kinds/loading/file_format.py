@@ -16,9 +16,9 @@ from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff, Step
+from freehold.snowflake.sql.securables import Scope
 
 
 class FileFormatSpec(FormatOptions, RenamableSpec, InSchemaSpec):

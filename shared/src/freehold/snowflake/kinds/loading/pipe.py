@@ -37,9 +37,9 @@ from freehold.snowflake.model.fields import clause, comment, parameter, prop, re
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, column
 from freehold.snowflake.model.property import Change, ClausePosition, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.model.suspension import Command, Suspension
+from freehold.snowflake.sql.securables import Scope
 
 
 def _observe_auto_ingest(observation: Observation) -> object:

@@ -22,8 +22,8 @@ from freehold.snowflake.model.fields import comment, parameter, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import KEEP, Change
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class EventTableSpec(MovableInSchemaSpec, InSchemaSpec):

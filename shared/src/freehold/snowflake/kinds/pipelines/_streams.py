@@ -30,8 +30,8 @@ from freehold.snowflake.model.fields import Options, checked, clause, comment, n
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import KEEP, Change, ClausePosition, Target, any_change, toggled
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class TimeTravelPoint(Model):

@@ -26,10 +26,10 @@ from freehold.snowflake.model.codecs import ParsedCodec
 from freehold.snowflake.model.fields import custom, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row, UnrecognizedRow
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import own_schema
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.model.suspension import AnyChangeExcept, Graph, Suspension
+from freehold.snowflake.sql.securables import Scope
 
 TaskName = tuple[str, ...]
 """Exact name parts of a task."""

@@ -18,10 +18,10 @@ from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.property import KEEP, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.model.suspension import IF_STARTED, IF_STARTED_SERVERLESS, AnyChangeExcept, Suspension
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.securables import Scope
 
 _QUERY_CODEC = composite_fields.SqlFragment()
 

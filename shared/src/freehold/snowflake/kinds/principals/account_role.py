@@ -19,8 +19,8 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.fields import comment, object_name
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec, RoleSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class AccountRoleSpec(RoleSpec, RenamableSpec, ObjectSpec):

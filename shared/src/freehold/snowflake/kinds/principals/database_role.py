@@ -18,8 +18,8 @@ from freehold.snowflake.model.capabilities import (
 )
 from freehold.snowflake.model.fields import comment, identifying, object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec, RoleSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class DatabaseRoleSpec(RoleSpec, RenamableSpec, ObjectSpec):

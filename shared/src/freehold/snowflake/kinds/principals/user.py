@@ -62,12 +62,12 @@ from freehold.snowflake.model.observation import (
     object_level_parameter,
 )
 from freehold.snowflake.model.property import IgnoredError, Reset, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.secrets import from_secret, secret
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.provider.config import Duration, parse_duration
 from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.securables import Scope
 
 TYPE = "USER"
 SERVICE = "SERVICE"

@@ -21,8 +21,8 @@ from freehold.snowflake.model.capabilities import (
 from freehold.snowflake.model.fields import comment, identifying
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 class ConnectionSpec(ObjectSpec):

@@ -54,9 +54,9 @@ from freehold.snowflake.model.fields import comment, diffed, keyword_clause, obj
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, RequiredCells, Row, is_empty
 from freehold.snowflake.model.property import KEEP, ClausePosition, ItemDiff, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.sql.securables import Scope
 
 _MAX_MEMBERS = 1_000
 _LOGIN_TYPES = frozenset({"NETWORK POLICIES", "ROLES", "USERS"})

@@ -65,11 +65,11 @@ from freehold.snowflake.model.observation import (
     parse_optional_flags,
 )
 from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import InvalidDataType
 from freehold.snowflake.sql.returns import ReturnType, matches, parse, parse_observed
+from freehold.snowflake.sql.securables import Scope
 
 ROUTINE_COLUMNS = frozenset({
     "is_builtin", "is_ansi", "min_num_arguments", "max_num_arguments", "arguments", "is_table_function",

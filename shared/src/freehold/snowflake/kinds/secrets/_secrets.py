@@ -16,8 +16,8 @@ from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, describe_column
 from freehold.snowflake.model.property import KEEP, TO_NULL
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 S = TypeVar("S", bound=InSchemaSpec)
 

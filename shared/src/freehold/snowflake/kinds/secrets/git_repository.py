@@ -17,9 +17,9 @@ from freehold.snowflake.model.codecs import Identifier, QualifiedName
 from freehold.snowflake.model.fields import comment, custom, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.property import KEEP, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.provider.config import Duration, parse_duration
+from freehold.snowflake.sql.securables import Scope
 
 
 class GitCredentialsReference(ReferenceWithKind):

@@ -17,8 +17,8 @@ from freehold.snowflake.model.codecs import Codec
 from freehold.snowflake.model.fields import Options, described
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Row, UnrecognizedRow
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
+from freehold.snowflake.sql.securables import Scope
 
 S = TypeVar("S", bound=InSchemaSpec)
 

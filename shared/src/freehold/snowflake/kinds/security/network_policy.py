@@ -23,8 +23,8 @@ from freehold.snowflake.model.fields import comment, object_name, prop, ref
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
+from freehold.snowflake.sql.securables import Scope
 
 _MAX_ADDRESSES, _MAX_RULES = 2_000, 500
 

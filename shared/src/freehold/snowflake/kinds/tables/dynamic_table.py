@@ -65,9 +65,9 @@ from freehold.snowflake.model.property import (
     set_to,
     tracked_item_name,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.securables import Scope
 
 _REINITIALIZED = "the table is refreshed in full, which uses credits"
 """Source of the changes that cause this: "Modify dynamic tables" in the Snowflake documentation."""

@@ -63,9 +63,9 @@ from freehold.snowflake.model.property import (
     Target,
     tracked_item_name,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec
 from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.securables import Scope
 
 _VALUE = "VALUE"
 """The column that Snowflake adds to every external table."""

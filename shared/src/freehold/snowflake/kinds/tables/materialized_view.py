@@ -47,9 +47,9 @@ from freehold.snowflake.model.property import (
     ItemDiff,
     Target,
 )
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.securables import Scope
 
 _SUSPENDED_REASON = "Marked Materialized View as invalid manually"
 """Start of `invalid_reason` after SUSPEND. SHOW has no other column for this state."""

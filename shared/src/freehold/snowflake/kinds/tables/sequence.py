@@ -15,8 +15,8 @@ from freehold.snowflake.model.fields import comment, custom, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation, column
 from freehold.snowflake.model.property import KEEP, Target, any_change, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
+from freehold.snowflake.sql.securables import Scope
 
 
 def _alter_ordering(target: Target, desired: str | None, _observed: object) -> Sequence[Sql]:

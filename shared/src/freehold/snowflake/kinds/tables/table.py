@@ -59,7 +59,6 @@ from freehold.snowflake.model.fields import (
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation, Row
 from freehold.snowflake.model.property import ClausePosition, DiffFunction, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import (
     IN_SCHEMA_RULES,
     ClonableSpec,
@@ -70,6 +69,7 @@ from freehold.snowflake.model.spec import (
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
+from freehold.snowflake.sql.securables import Scope
 
 
 def _uncluster_before_rename(

@@ -38,9 +38,9 @@ from freehold.snowflake.model.codecs import Codec, ParsedCodec
 from freehold.snowflake.model.fields import attribute, checked, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, RequiredCells, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.sql import datatypes, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
+from freehold.snowflake.sql.securables import Scope
 
 DESCRIBED_COLUMNS = frozenset({
     "type", "kind", "null?", "default", "primary_key", "unique_key", "expression", "comment", "policy_name",

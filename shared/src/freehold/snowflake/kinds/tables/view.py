@@ -36,9 +36,9 @@ from freehold.snowflake.model.fields import (
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.securables import Scope
 
 _COLUMNS_CHANGED = 2057
 _BROKEN_VIEW_ERRORS = frozenset({2037, _COLUMNS_CHANGED})

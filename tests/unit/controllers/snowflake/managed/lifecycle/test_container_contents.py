@@ -13,7 +13,7 @@ from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
-from freehold.snowflake.sql.securables import CLASSES, SECURABLES, SecurableScope
+from freehold.snowflake.sql.securables import CLASSES, SECURABLES, Scope
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.objects import load
@@ -77,7 +77,7 @@ DROPPED_AS = {
     "PROCEDURE": "PROCEDURE {}()",
 }
 SCHEMA_TYPES = sorted(
-    {each.keyword for each in SECURABLES.values() if each.scope is SecurableScope.SCHEMA}
+    {each.keyword for each in SECURABLES.values() if each.scope is Scope.SCHEMA}
     | {each.kind for each in load().values() if each.container == "SCHEMA"}
 )
 """Every type that Freehold can grant on or that the emulator can create."""

@@ -16,8 +16,8 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Health, ObjectType, StatusOptions
 from freehold.snowflake.model.fields import object_name, prop
 from freehold.snowflake.model.kind import ObjectKind
-from freehold.snowflake.model.references import Scope
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql.securables import Scope
 
 EXPORT_KEY = Key("FieldExport", "n", "export")
 

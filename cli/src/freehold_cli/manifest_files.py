@@ -59,7 +59,7 @@ def read_documents(
 
 def find_built_directories(path: Path, *, recursive: bool) -> Iterator[Path]:
     """Yield the directories that `read_documents` builds for one of its `paths`, relative to that."""
-    if _find_kustomization(path):
+    if find_kustomization(path):
         yield Path()
     elif recursive and path.is_dir():
         for each in (each for each in path.iterdir() if each.is_dir() and not each.is_symlink()):
@@ -68,7 +68,7 @@ def find_built_directories(path: Path, *, recursive: bool) -> Iterator[Path]:
 
 def _read_path(path: Path, errors: list[str], *, recursive: bool) -> Iterator[Manifest]:
     directory = path.parent if path.name in _KUSTOMIZATION_FILES and path.is_file() else path
-    if str(path) != "-" and (file := _find_kustomization(directory)):
+    if str(path) != "-" and (file := find_kustomization(directory)):
         console.warning(f"{file} is built as with --kustomize")
         yield from _build_kustomization(directory, errors)
     elif str(path) == "-" or not path.is_dir():
@@ -99,7 +99,7 @@ def _build_kustomization(directory: Path, errors: list[str]) -> list[Manifest]:
     if not directory.exists():
         errors.append(f"{directory} does not exist; check the path")
         return []
-    if (file := _find_kustomization(directory)) is None:
+    if (file := find_kustomization(directory)) is None:
         errors.append(f"{directory}: not a directory with a kustomization.yaml; use --filename for plain files")
         return []
     try:
@@ -143,7 +143,7 @@ def _read_inputs(kustomization: Path, visited: set[Path], errors: list[str]) -> 
     visited.add(root := kustomization.parent.resolve())
     inputs: list[Manifest] = []
     for path in _listed_paths(kustomization, errors):
-        if (inner := _find_kustomization(path)) and path.resolve() not in visited:
+        if (inner := find_kustomization(path)) and path.resolve() not in visited:
             inputs += _read_inputs(inner, visited, errors)
         elif path.is_file() and path.resolve().is_relative_to(root):
             inputs += (Manifest(each, source) for each, source in _load(path, errors) if isinstance(each, dict))
@@ -164,7 +164,8 @@ def _inputs_of_kind(read: Callable[[], list[Manifest]], kind: str) -> list[Manif
     return [each for each in read() if each.get("kind") == kind]
 
 
-def _find_kustomization(directory: Path) -> Path | None:
+def find_kustomization(directory: Path) -> Path | None:
+    """Return the kustomization file of a directory, or None if it has none."""
     return next((directory / each for each in _KUSTOMIZATION_FILES if (directory / each).is_file()), None)
 
 
@@ -192,7 +193,7 @@ def _read_component(directory: Path, name: str, source: Source) -> list[str]:
         _NeedsKustomize: It is another component.
     """
     if not (_is_remote(name) or Path(name).is_absolute()):
-        if (file := _find_kustomization(directory / name)) is None:
+        if (file := find_kustomization(directory / name)) is None:
             raise ManifestError(f"{source.location()}: {name}: kustomization.yaml not found; remove it from components")
         errors: list[str] = []
         documents = _load(file, errors)
@@ -213,7 +214,7 @@ def _read_resource(
     """Yield the objects of one item of `resources`. `roots` ends with the resolved `directory`."""
     path = directory / name
     if path.is_dir():
-        if (file := _find_kustomization(path)) is None:
+        if (file := find_kustomization(path)) is None:
             errors.append(f"{source.location()}: {name}: kustomization.yaml not found")
         elif path.resolve() in roots:
             errors.append(f"{source.location()}: {file} includes itself; remove the cycle from resources")

@@ -16,11 +16,12 @@ from freehold.snowflake.access.graph import (
 )
 from freehold.snowflake.access.held import PUBLIC, HeldGrant, Principal, merge
 from freehold.snowflake.kinds.grants.access_grants import GRANTEE_TYPES, Grant, parse_row
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.access.hierarchy import build_graph, list_everyone, read_above, read_containers, walk
 from freehold_cli.importers.access.account import STEP, AccountGrants
-from freehold_cli.importers.inventory import is_system_database, kind_of
+from freehold_cli.importers.inventory import is_system_database
 
 _TABLE_TYPES = tuple(each for each in SECURABLES if select_on(each, ()).canonical.grant.type == "TABLE")
 """All types of table and view."""

@@ -25,8 +25,9 @@ from freehold.snowflake.access.held import (
     with_imported_privileges,
 )
 from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.kinds.registry import kind_of
 from freehold_cli.importers.access.account import STEP, AccountGrants
-from freehold_cli.importers.inventory import is_system_database, kind_of
+from freehold_cli.importers.inventory import is_system_database
 from freehold_cli.importers.reader import Progress
 
 _CONCURRENT_LISTINGS = 64

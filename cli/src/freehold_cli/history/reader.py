@@ -22,6 +22,7 @@ from freehold.snowflake.client.errors import (
     ConfigurationError,
     SnowflakeError,
 )
+from freehold.snowflake.kinds.grants.object_scope import subtypes_of
 from freehold.snowflake.model.observation import Row
 from freehold_cli.history import changes, queries
 from freehold_cli.history.changes import Changes, Query, Subject
@@ -39,8 +40,7 @@ MAX_PAGES = 20
 MAX_SEARCHES = 5
 """Each rename takes another search, for the previous name."""
 
-_SUBTYPES = {"TABLE": ("DYNAMIC", "EVENT", "EXTERNAL", "ICEBERG", "INTERACTIVE"), "VIEW": ("MATERIALIZED",)}
-"""The subtypes that have their own bulk grants. SHOW has a column for each, such as is_dynamic."""
+_RELATION_TYPES = ("TABLE", "VIEW")
 
 _SESSION = sql.keywords(
     "SELECT CURRENT_TIMESTAMP() AS NOW, CURRENT_WAREHOUSE() AS WAREHOUSE_NAME, "
@@ -249,12 +249,13 @@ async def _describe_missing_warehouse(reader: AccountReader) -> str:
 
 async def _with_listed_details(reader: AccountReader, subject: Subject) -> Subject:
     """Add the type and the creation time of a table or view, which decide the bulk grants that cover it."""
-    if len(subject.name) != PART_COUNTS["TABLE"] or not (subject.type or "TABLE").endswith(tuple(_SUBTYPES)):
+    if len(subject.name) != PART_COUNTS["TABLE"] or not (subject.type or "TABLE").endswith(_RELATION_TYPES):
         return subject
-    for object_type, subtypes in _SUBTYPES.items():
+    for object_type in _RELATION_TYPES:
         if row := await _show(reader, object_type, subject.name):
-            words = [each for each in subtypes if str(row.get(f"is_{each.lower()}")).upper() in ("Y", "TRUE")]
-            listed_type = " ".join([*words[:1], object_type])
+            listed_type = next(iter(subtypes_of(row)), object_type)
+            if listed_type == "TABLE" and str(row.get("is_interactive")).upper() in ("Y", "TRUE"):
+                listed_type = "INTERACTIVE TABLE"
             return replace(subject, listed_type=listed_type, created=cast("datetime", row["created_on"]))
     return subject
 

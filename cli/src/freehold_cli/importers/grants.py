@@ -11,6 +11,7 @@ from freehold.snowflake.access.held import IMPORTED_PRIVILEGES, PUBLIC, HeldGran
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from freehold_cli.importers.access.account import AccountGrants
 from freehold_cli.importers.access.folding import Objects
@@ -22,7 +23,7 @@ from freehold_cli.importers.access.resources import (
     role_resources,
     why_not_importable,
 )
-from freehold_cli.importers.inventory import Inventory, is_system_database, kind_of
+from freehold_cli.importers.inventory import Inventory, is_system_database
 from freehold_cli.importers.reader import TAG, AccountReader, Progress
 from freehold_cli.importers.result import ImportResult, Skipped
 from freehold_cli.importers.selection import Selection

@@ -18,7 +18,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT, ShowScope
 from freehold.snowflake.kinds.grants.object_scope import subtypes_of
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.observation import Observation, Row, parse_argument_types
 from freehold.snowflake.sql.securables import Scope
@@ -163,12 +163,6 @@ class Inventory:
         message = f"{reason} (in {qualified_as_needed(within)})" if within else reason
         # Listings end in any order, and the result must not depend on it.
         self.failures[listed.keywords] = min(message, self.failures.get(listed.keywords, message))
-
-
-def kind_of(object_type: str) -> Kind:
-    """Return a kind of an object type in SQL keywords, preferably that of the same name. All share its listing."""
-    kinds = [each for each in KINDS.values() if not each.has_bindings and each.object_type == object_type]
-    return next((each for each in kinds if each.name.upper() == object_type), kinds[0])
 
 
 def is_system_database(name: str) -> bool:

@@ -29,7 +29,7 @@ from freehold_cli.console import EXIT_FAILURE
 from freehold_cli.importers.reader import Progress
 from freehold_cli.locations import Manifest
 from freehold_cli.login.progress import show_progress
-from freehold_cli.manifest_files import find_built_directories
+from freehold_cli.manifest_files import find_built_directories, find_kustomization
 from freehold_cli.manifests import (
     RESOURCES_BY_KIND,
     InvalidManifest,
@@ -125,7 +125,6 @@ EXIT_FAIL_ON = 3
 """Exit code for a plan that has a class of `--fail-on`, or cannot rule it out."""
 
 
-_KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold-cli[cel]'`"
 _OFFLINE = Unknown("an offline plan does not show the effects on access, data, protection and cost")
 _PARTIAL_PRUNE = (
@@ -228,7 +227,7 @@ def _selected_risks(options: PlanOptions) -> frozenset[Risk]:
 
 def _split_kustomizations(paths: Sequence[Path]) -> tuple[list[Path], list[Path]]:
     """Return the files and plain directories, and the directories that have a kustomization."""
-    built = [each for each in paths if any((each / name).is_file() for name in _KUSTOMIZATION_FILES)]
+    built = [each for each in paths if find_kustomization(each)]
     return [each for each in paths if each not in built], built
 
 

@@ -15,11 +15,12 @@ from freehold.base.text import format_names, pluralize
 from freehold.snowflake.access.graph import is_provided_role
 from freehold.snowflake.access.held import HeldGrant, Principal, with_imported_privileges
 from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.role_script import REPORT_PRIVILEGE
 from freehold_cli.importers.access.account import STEP, AccountGrants
 from freehold_cli.importers.account.read import by_cause
-from freehold_cli.importers.inventory import Inventory, ListedObject, kind_of
+from freehold_cli.importers.inventory import Inventory, ListedObject
 from freehold_cli.importers.reader import TAG, AccountReader, Progress
 from freehold_cli.importers.selection import Selection
 from freehold_cli.login.session import Login

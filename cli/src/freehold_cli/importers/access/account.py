@@ -10,12 +10,12 @@ from freehold.snowflake.access.held import HeldGrant, Principal, merge, with_imp
 from freehold.snowflake.kinds.grants import access_entries
 from freehold.snowflake.kinds.grants.access_grants import Grant
 from freehold.snowflake.kinds.grants.object_scope import ObjectScope
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold_cli.importers.access.folding import Objects
 from freehold_cli.importers.access.listing import GrantReader
-from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database, kind_of
+from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold_cli.importers.reader import AccountReader, Progress
 from freehold_cli.importers.selection import Selection
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from freehold.snowflake.access.held import Principal
 from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, Grant
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner.role_script import required_account_privileges
@@ -21,7 +21,7 @@ from freehold_cli.importers.account.objects import ObjectImporter
 from freehold_cli.importers.account.owners import needs_warehouse, why_left_to_administrator
 from freehold_cli.importers.account.roles import container_usage, on_account
 from freehold_cli.importers.account.scope import ImportScope, describe
-from freehold_cli.importers.inventory import ListedObject, ListedType, kind_of
+from freehold_cli.importers.inventory import ListedObject, ListedType
 
 MANAGE_GRANTS = on_account("MANAGE GRANTS")
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from freehold.base.identity import Identity, Name
 from freehold.snowflake.access.held import Principal
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.capabilities import Broken, Unmanageable
 from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
 from freehold.snowflake.model.observation import Observation, UnrecognizedRow
@@ -26,7 +26,7 @@ from freehold_cli.importers.account.values import (
     matching_spec,
     observed_spec,
 )
-from freehold_cli.importers.inventory import ListedObject, ListedType, kind_of
+from freehold_cli.importers.inventory import ListedObject, ListedType
 from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
 from freehold_cli.importers.specs import managed_names
 

@@ -9,12 +9,12 @@ import orjson
 from freehold.base import sql
 from freehold.base.text import format_names
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.kinds.security.account_parameter import ACCOUNT_PARAMETER
 from freehold.snowflake.model.capabilities import BindingSearch
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.importers.account.scope import ImportScope
-from freehold_cli.importers.inventory import is_system_database, kind_of
+from freehold_cli.importers.inventory import is_system_database
 from freehold_cli.importers.result import ImportedResource, ImportResult, Skipped
 
 

@@ -16,6 +16,7 @@ from freehold.snowflake.access.held import Principal
 from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.access_grants import Grant
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.planner.role_script import ScriptGrant
 from freehold.snowflake.tenancy.allowlists import ADMINISTRATOR_ROLES
 from freehold_cli.importers.account.details import Details
@@ -24,7 +25,6 @@ from freehold_cli.importers.account.owners import CODE_OF_DATABASE_ROLE, is_admi
 from freehold_cli.importers.account.read import check_selection
 from freehold_cli.importers.account.roles import container_usage, on_account
 from freehold_cli.importers.account.scope import ImportScope
-from freehold_cli.importers.inventory import kind_of
 from freehold_cli.importers.reader import TAG
 
 _WAREHOUSE = "FREEHOLD"

@@ -13,19 +13,14 @@ from freehold.base.identity import Binding, Identity, Name
 from freehold.snowflake.access.held import Principal
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import SYSTEM_ROLES
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.kinds.replication.names import is_local_replica
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.unknown_properties import HarmlessValues
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.importers.account.claimed import Claimed
 from freehold_cli.importers.account.roles import RoleGrants
-from freehold_cli.importers.inventory import (
-    Inventory,
-    ListedObject,
-    ListedType,
-    is_system_database,
-    kind_of,
-)
+from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold_cli.importers.reader import AccountReader, Progress
 from freehold_cli.importers.selection import Selection
 

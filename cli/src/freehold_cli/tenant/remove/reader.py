@@ -11,13 +11,14 @@ from freehold.snowflake.access.graph import AccessGraph
 from freehold.snowflake.access.held import HeldGrant, Principal, with_imported_privileges
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, OWNERSHIP, Grant
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold_cli.access.hierarchy import walk
 from freehold_cli.importers.access.account import STEP, AccountGrants
 from freehold_cli.importers.access.listing import GrantReader
-from freehold_cli.importers.inventory import Inventory, ListedObject, kind_of
+from freehold_cli.importers.inventory import Inventory, ListedObject
 from freehold_cli.importers.reader import AccountReader, Progress
 from freehold_cli.tenant.names import TenantNames
 from freehold_cli.tenant.remove.running import RUNNING_KINDS, is_running, state_queries

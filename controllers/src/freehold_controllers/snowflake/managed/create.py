@@ -31,7 +31,7 @@ from freehold.claims.model import CLAIM, ClaimSpec, ClonePeriod, CreateAttempt, 
 from freehold.kube.objects import Key
 from freehold.snowflake.client.effects import Created, Dropped
 from freehold.snowflake.client.errors import NAME_TAKEN_NUMBERS, NOT_GRANTED_NUMBERS, SnowflakeError
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import SnowflakeSpec, clone_source
@@ -352,7 +352,7 @@ async def _run_step_with_claim(client: ExternalClient, handle: ClaimHandle, step
     if step.claims is None:
         await client.run_step(step)
     elif related := await handle.acquire_related(*step.claims):
-        kind = next(each for each in KINDS.values() if each.object_type == step.claims[0])
+        kind = kind_of(step.claims[0])
         await client.run_step(step, Dropped(kind, kind.target(step.claims[1])))
         # Keep the claim after an error. The statement may still be running, and ends before the claim goes stale.
         await related.release()

@@ -47,7 +47,7 @@ _BLOCKS_DELETION = frozenset(
 )
 """Error classes that block a DROP until a user intervenes."""
 
-_KEEPS_READY = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
+UNRELATED_TO_OBJECT = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
 """Error classes that reveal nothing about the object, so the resource stays Ready."""
 
 _DELAYS_FIRST_RETRY = frozenset({ErrorClass.THROTTLED, ErrorClass.UNKNOWN})
@@ -78,7 +78,7 @@ def blocked_by_error(
     return Blocked(
         reason,
         message,
-        keeps_ready=error_class in _KEEPS_READY,
+        keeps_ready=error_class in UNRELATED_TO_OBJECT,
         # Role grants in Snowflake cannot be watched, so retry.
         retryable=isinstance(error, RoleNotGranted),
         needs_grant=reason is Reason.MISSING_PRIVILEGE,

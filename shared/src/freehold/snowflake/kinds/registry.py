@@ -33,6 +33,15 @@ KINDS: Mapping[str, Kind] = declared_kinds()
 """Snowflake kinds by name."""
 check_named_kinds(KINDS)
 
+OBJECT_TYPES = frozenset(each.object_type for each in KINDS.values() if not each.has_bindings)
+"""The SQL keywords of the object types that have a kind."""
+
+
+def kind_of(object_type: str) -> Kind:
+    """Return the plain kind of one of `OBJECT_TYPES`. Of several kinds of one type, it has the shortest name."""
+    kinds = (each for each in KINDS.values() if not each.has_bindings and each.object_type == object_type)
+    return min(kinds, key=lambda each: len(each.name))
+
 
 def kinds_in_domain(domain: Domain) -> tuple[Kind, ...]:
     """Return the kinds that the controller of a domain reconciles."""

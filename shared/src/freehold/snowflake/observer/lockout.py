@@ -8,13 +8,12 @@ from freehold.api.reasons import Blocked, Reason
 from freehold.base.identifiers import quote
 from freehold.kube.objects import Object
 from freehold.snowflake.client.driver import DRIVER_VERSION
-from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
 from freehold.snowflake.model.capabilities import CurrentLogin, LoginReview, Unverifiable
 from freehold.snowflake.model.observation import PARSE_ERRORS
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.observer.observer import INCONCLUSIVE_ERRORS, Observer
 
 _METHODS = {
     "KeyPair": "KEYPAIR",
@@ -90,7 +89,7 @@ async def _run(observer: Observer, review: LoginReview) -> str | None:
             try:
                 rows = await observer.query(query)
             except SnowflakeError as error:
-                if isinstance(error, LoginFailed) or error.error_class not in _UNREADABLE:
+                if isinstance(error, LoginFailed) or error.error_class not in INCONCLUSIVE_ERRORS:
                     raise
                 query = review.throw(Unverifiable(f"{query} failed: {error.message}"))
             else:
@@ -100,6 +99,3 @@ async def _run(observer: Observer, review: LoginReview) -> str | None:
         return problem
     except PARSE_ERRORS as error:
         raise Unverifiable("Snowflake returned a row that is not recognized") from error
-
-
-_UNREADABLE = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})

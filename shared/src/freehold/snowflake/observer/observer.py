@@ -41,8 +41,8 @@ from freehold.snowflake.sql.securables import Scope
 QueryFunction = Callable[[Sql], Awaitable[Sequence[Row]]]
 """Runs a query and returns its rows."""
 
-_INCONCLUSIVE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
-"""Error classes that say nothing about the object's history."""
+INCONCLUSIVE_ERRORS = frozenset({ErrorClass.MISSING, ErrorClass.PERMISSION, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED})
+"""Error classes of a query that the role or the account cannot run."""
 
 _RESOLVED_TYPES = frozenset(
     each.securable for each in KINDS.values() if each.show.proves_absence and not each.has_bindings
@@ -99,7 +99,7 @@ async def _query_history(query: QueryFunction, kind: Kind, target: Target, accou
     try:
         rows = await query(kind.build_show(target, history=True))
     except SnowflakeError as error:
-        if error.error_class in _INCONCLUSIVE_ERRORS:
+        if error.error_class in INCONCLUSIVE_ERRORS:
             return ()
         raise
     with suppress(UnrecognizedRow):
@@ -265,7 +265,7 @@ class Observer:
         try:
             await provider.query(show_grants_for(securable))
         except SnowflakeError as error:
-            if error.error_class not in _INCONCLUSIVE_ERRORS:
+            if error.error_class not in INCONCLUSIVE_ERRORS:
                 raise
             return error.error_class is ErrorClass.MISSING
         return False

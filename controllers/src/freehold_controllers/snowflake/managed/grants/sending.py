@@ -21,11 +21,9 @@ from freehold.snowflake.planner.grants.listings import Account
 from freehold.snowflake.planner.grants.reports import FUTURE_GRANTS_REMEDY, format_steps
 from freehold.snowflake.planner.grants.statements import MAX_SINGLE_STATEMENTS, Statement
 from freehold.snowflake.planner.role_script import build_account_grant
-from freehold_controllers.snowflake.managed.errors import blocked_by_error, is_refusal
+from freehold_controllers.snowflake.managed.errors import UNRELATED_TO_OBJECT, blocked_by_error, is_refusal
 from freehold_controllers.snowflake.managed.external import ExternalClient
 from freehold_controllers.snowflake.slices import Work
-
-_UNRELATED_TO_OBJECT = frozenset({ErrorClass.SESSION, ErrorClass.THROTTLED, ErrorClass.TRANSIENT})
 
 
 def lacks_privilege(error: SnowflakeError | None) -> bool:
@@ -64,7 +62,7 @@ async def _execute(work: Work, client: ExternalClient, statement: Statement) -> 
         for each in (step.grant, step.grant.canonical):
             work.reads.pop((step.grantee, target_of(each)), None)
     if failure and (
-        isinstance(failure, LoginFailed) or failure.error_class in _UNRELATED_TO_OBJECT or not failure.outcome_known
+        isinstance(failure, LoginFailed) or failure.error_class in UNRELATED_TO_OBJECT or not failure.outcome_known
     ):
         if statement.container and not failure.outcome_known:
             # ON ALL may exceed the statement timeout each time, so continue with single statements.

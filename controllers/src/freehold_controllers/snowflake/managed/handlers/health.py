@@ -6,7 +6,7 @@ The cause is a part of the fingerprint, so a resync reconciles an object only wh
 from __future__ import annotations
 
 import logging
-from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import datetime
 from functools import partial
@@ -14,7 +14,6 @@ from itertools import groupby
 
 from freehold.base import sql
 from freehold.base.large_inputs import without_blocking
-from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.tables.table_columns import LISTING
@@ -23,7 +22,7 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.observer.observer import Observer
+from freehold.snowflake.observer.observer import Observer, QueryFunction
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide import disabling_fields
 from freehold_controllers.snowflake.managed.context import Dependencies
@@ -32,8 +31,6 @@ _log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 100
 """Objects in one state query."""
-
-_Read = Callable[[Sql], Awaitable[Sequence[Row]]]
 
 
 async def check_stopped(
@@ -67,7 +64,7 @@ def row_fingerprint(kind: Kind, row: Row, polled_state: Row, now: datetime) -> s
     return hashes.row_hash(kind, row)
 
 
-async def read_states(query: StateQuery, rows: Mapping[Target, Row], read: _Read) -> dict[Target, Row]:
+async def read_states(query: StateQuery, rows: Mapping[Target, Row], read: QueryFunction) -> dict[Target, Row]:
     """Return the state of the objects with these SHOW rows. Those of a query that Snowflake rejects are omitted."""
     targets, states = list(rows), dict[Target, Row]()
     for start in range(0, len(targets), _BATCH_SIZE):

@@ -31,7 +31,7 @@ from freehold.base.identity import Identity, Name, digest
 from freehold.claims.confirmation import short_hash
 from freehold.custom_kind import CustomKind, StatementPolicy
 from freehold.kube.objects import Object
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import OBJECT_TYPES, kind_of
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.sql import script
 from freehold.snowflake.sql.lexer import InvalidBody
@@ -217,11 +217,9 @@ _MODIFIERS = frozenset({"TRANSIENT", "TEMPORARY", "TEMP", "LOCAL", "GLOBAL", "SE
 def _kind_created_by(words: tuple[str, ...]) -> str | None:
     """Return the kind that manages the object created by `CREATE <words>`, or None."""
     stripped = [word for word in words[:6] if word not in _MODIFIERS]
-    # Of several kinds of one type, the plain one has the shortest name.
-    for kind in sorted(KINDS.values(), key=lambda each: (-len(each.object_type), len(each.name))):
-        type_words = kind.object_type.split()
-        if not kind.has_bindings and stripped[: len(type_words)] == type_words:
-            return kind.name
+    for length in range(len(stripped), 0, -1):
+        if (object_type := " ".join(stripped[:length])) in OBJECT_TYPES:
+            return kind_of(object_type).name
     return None
 
 

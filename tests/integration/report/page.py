@@ -17,6 +17,7 @@ from selenium.webdriver.support.wait import WebDriverWait
 
 from freehold_cli.report.changes import Changes
 from freehold_cli.report.page import render
+from freehold_cli.report.review import review
 from freehold_cli.report.snapshot import Snapshot
 from freehold_cli.report.snapshot_file import load_snapshot
 from tests.harness.fakes.estate import Estate
@@ -48,7 +49,7 @@ class Page:
 
     def open(self, snapshot: Snapshot, changes: Changes | None = None) -> None:
         file = self.folder / f"{uuid4()}.html"
-        file.write_text(render(snapshot, changes), encoding="utf-8")
+        file.write_text(render(snapshot, review(snapshot), changes), encoding="utf-8")
         self.browser.get(file.as_uri())
 
     def visit(self, *segments: str) -> None:

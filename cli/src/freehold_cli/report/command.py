@@ -28,8 +28,6 @@ from freehold_cli.report.review import Finding, review
 from freehold_cli.report.snapshot import Snapshot
 from freehold_cli.report.snapshot_file import InvalidSnapshot, dump_snapshot, load_snapshot
 
-_FORMATTERS = {ReportFormat.HTML: render, ReportFormat.JSON: dump_snapshot}
-
 
 def write_report(login: LoginOptions, options: ReportOptions) -> None:
     """Write the report. Exit with 1 if it is incomplete, and with 2 if none was written."""
@@ -38,14 +36,14 @@ def write_report(login: LoginOptions, options: ReportOptions) -> None:
         out = DEFAULT_REPORT
     try:
         with on_signals(_interrupt, signal.SIGTERM):
-            snapshot, changes = _write(login, options, out)
+            snapshot, findings, changes = _write(login, options, out)
     except KeyboardInterrupt as error:
         raise console.fail("interrupted", EXIT_INTERRUPTED) from error
     if out:
-        _print_summary(console.out, snapshot, changes)
+        _print_summary(console.out, snapshot, findings, changes)
         console.out.print(console.escape_unprintable(f"Wrote {out}."), markup=False)
     else:
-        _print_summary(console.err, snapshot, changes)
+        _print_summary(console.err, snapshot, findings, changes)
     if changes:
         for each in changes.warnings:
             console.warning(each)
@@ -61,7 +59,9 @@ def _interrupt(_: int, frame: FrameType | None) -> None:
     handler(signal.SIGINT, frame)
 
 
-def _write(login: LoginOptions, options: ReportOptions, out: Path | None) -> tuple[Snapshot, Changes | None]:
+def _write(
+    login: LoginOptions, options: ReportOptions, out: Path | None
+) -> tuple[Snapshot, list[Finding], Changes | None]:
     """Write to a file, or else to standard output. The files are checked first, because reading can take minutes."""
     if out:
         with _writing(out):
@@ -69,13 +69,17 @@ def _write(login: LoginOptions, options: ReportOptions, out: Path | None) -> tup
     earlier = _load(options.since, out) if options.since else None
     snapshot = run_with_login(partial(_read, earlier), login, provider_config=options.provider_config)
     changes = compare(earlier, snapshot) if earlier else None
-    text = _FORMATTERS[options.output](snapshot, changes)
+    findings = review(snapshot)
+    if options.output is ReportFormat.HTML:
+        text = render(snapshot, findings, changes)
+    else:
+        text = dump_snapshot(snapshot, changes)
     if out:
         with _writing(out):
             write_private(out, text)
     else:
         typer.echo(text, nl=False)
-    return snapshot, changes
+    return snapshot, findings, changes
 
 
 @contextmanager
@@ -111,13 +115,12 @@ async def _read(earlier: Snapshot | None, login: Login) -> Snapshot:
         return await read_snapshot(login, progress)
 
 
-def _print_summary(stream: Console, snapshot: Snapshot, changes: Changes | None) -> None:
+def _print_summary(stream: Console, snapshot: Snapshot, findings: list[Finding], changes: Changes | None) -> None:
     counts = (
         pluralize(len(snapshot.users), "user"),
         pluralize(sum(each.is_role for each in snapshot.graph.principals), "role"),
         pluralize(len(snapshot.graph.grants), "grant"),
     )
-    findings = review(snapshot)
     width = max(len(each.title) for each in findings)
     title = console.escape_unprintable(f"Account {snapshot.account}: {', '.join(counts)}")
     sections = [Section(title, [f"{each.title.ljust(width)}   {_count_rows(each)}" for each in findings])]

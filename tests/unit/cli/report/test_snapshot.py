@@ -225,7 +225,7 @@ def test_applications_personal_databases_and_long_listings_leave_the_report_comp
     snapshot = load_snapshot(dump_snapshot(read(estate)))
     assert not snapshot.incomplete
     assert len(snapshot.graph.grants) == len(before.graph.grants) + len(granted)
-    assert render(snapshot, compare(before, snapshot))
+    assert render(snapshot, review(snapshot), compare(before, snapshot))
     assert run_cli(estate, "access", "database", "D").exit_code == 0
 
 

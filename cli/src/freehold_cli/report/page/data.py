@@ -26,7 +26,7 @@ from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.importers.grants import why_left_alone
 from freehold_cli.report.changes import Changes
-from freehold_cli.report.review import Cell, Finding, Path, PrincipalList, review
+from freehold_cli.report.review import Cell, Finding, Path, PrincipalList
 from freehold_cli.report.snapshot import Securable, Snapshot, User
 
 _Json = dict[str, Any]
@@ -35,7 +35,7 @@ _Value = TypeVar("_Value", bound=Hashable)
 _READABLE = frozenset(name for name, each in SECURABLES.items() if "SELECT" in (each.privileges or ()))
 
 
-def build_data(snapshot: Snapshot, changes: Changes | None) -> _Json:
+def build_data(snapshot: Snapshot, findings: list[Finding], changes: Changes | None) -> _Json:
     """Return the JSON document for the scripts. Equal arguments give an equal document."""
     return {
         "account": snapshot.account,
@@ -45,7 +45,7 @@ def build_data(snapshot: Snapshot, changes: Changes | None) -> _Json:
         "incomplete": snapshot.incomplete,
         "limits": snapshot.limits,
         "grantCount": len(snapshot.graph.grants),
-        **_Encoder(snapshot).encode(changes),
+        **_Encoder(snapshot).encode(findings, changes),
     }
 
 
@@ -115,12 +115,12 @@ class _Encoder:
         self._outcomes = _Indexes[tuple[Principals, tuple[Container, ...]]]()
         self._encoded: dict[tuple[HeldGrant, bool], int] = {}
 
-    def encode(self, changes: Changes | None) -> _Json:
+    def encode(self, findings: list[Finding], changes: Changes | None) -> _Json:
         listed = {each.principal: each for each in (*self._snapshot.users, *self._snapshot.roles)}
         # Each entry adds values to the lists of later entries.
         return {
             "changes": self._changes(changes) if changes else None,
-            "findings": [self._finding(each) for each in review(self._snapshot)],
+            "findings": [self._finding(each) for each in findings],
             "principals": [self._principal(each, listed.get(each)) for each in self._principals],
             "objects": [self._object(each) for each in self._objects.values()],
             "outcomes": [self._outcome(*each) for each in self._outcomes],

@@ -11,6 +11,7 @@ from string import Template
 from freehold_cli.report.changes import Changes
 from freehold_cli.report.library import read_layout_library
 from freehold_cli.report.page.data import build_data
+from freehold_cli.report.review import Finding
 from freehold_cli.report.snapshot import Snapshot
 
 _SCRIPTS = (
@@ -29,7 +30,7 @@ _SCRIPTS = (
 """The files in scripts/. They become one script with one scope, and each uses only those before it."""
 
 
-def render(snapshot: Snapshot, changes: Changes | None = None) -> str:
+def render(snapshot: Snapshot, findings: list[Finding], changes: Changes | None = None) -> str:
     """Return the page. Its content security policy forbids every request, and every script and style but its own."""
     style, library = _read("page.css"), read_layout_library()
     script = "\n".join(('"use strict";', *(_read(f"scripts/{each}.js") for each in _SCRIPTS)))
@@ -42,7 +43,7 @@ def render(snapshot: Snapshot, changes: Changes | None = None) -> str:
         "require-trusted-types-for 'script'",
     )
     # Without a "<", no name can end the element or start a comment in it.
-    data = json.dumps(build_data(snapshot, changes), separators=(",", ":")).replace("<", r"\u003c")
+    data = json.dumps(build_data(snapshot, findings, changes), separators=(",", ":")).replace("<", r"\u003c")
     template = Template(_read("page.html"))
     return template.substitute(policy="; ".join(policy), style=style, data=data, library=library, script=script)
 

@@ -204,6 +204,7 @@ class Kind(ABC):
     failover: Failover | None = field(default=None, init=False)
     credential: Credential[Any] | None = field(default=None, init=False)
     transfer: Transfer[Any] | None = field(default=None, init=False)
+    inherited_from_account: str = field(default="", init=False)
 
     def __post_init__(self) -> None:
         declared = Declared(manifest_names(self.spec), self.queries, bool(self.show.parameters))
@@ -841,6 +842,8 @@ class BindingKind(_KindWithBindings[S]):
         transfer: Set if the binding transfers ownership.
         create: Only `initial_values` applies. It lists the fields that `statements.bind` leaves to later statements.
         credential: Set if the binding is a login of a user.
+        inherited_from_account: Set if every database inherits a binding on the account, so that a tenant needs
+            permission for all of them. It describes that binding in messages, such as "a tag on the account".
         status, recreation_cost: See `ObjectKind`.
     """
 
@@ -848,6 +851,7 @@ class BindingKind(_KindWithBindings[S]):
     transfer: Transfer[S] | None = None
     create: CreateOptions[S] = field(default_factory=CreateOptions)
     credential: Credential[S] | None = None
+    inherited_from_account: str = ""
     status: StatusOptions = field(default_factory=StatusOptions)
     recreation_cost: str = ""
 

@@ -34,6 +34,8 @@ class SecurableType:
         supports_all: Privileges can be granted with ON ALL.
         supports_future: Privileges can be granted with ON FUTURE.
         supports_future_ownership: Ownership can be granted with ON FUTURE.
+        has_built_ins: The database SNOWFLAKE has objects of the type that every role may use.
+        deletes_rows: An object of the type deletes rows of the tables that use it.
     """
 
     keyword: str
@@ -45,6 +47,8 @@ class SecurableType:
     supports_all: bool = True
     supports_future: bool = True
     supports_future_ownership: bool = False
+    has_built_ins: bool = False
+    deletes_rows: bool = False
 
     @property
     def plural(self) -> str:
@@ -102,12 +106,18 @@ _SCHEMA_TYPES = (
     SecurableType("AGGREGATION POLICY", ("APPLY",), supports_future=False),
     SecurableType("ALERT", ("MONITOR", "OPERATE"), supports_future_ownership=True),
     SecurableType("APPLICATION SERVICE", ("MONITOR", "OPERATE", "USAGE"), transferable=False),
-    SecurableType("ARTIFACT REPOSITORY", ("READ",), transferable=False),
+    SecurableType("ARTIFACT REPOSITORY", ("READ",), transferable=False, has_built_ins=True),
     SecurableType("AUTHENTICATION POLICY", ("APPLY",)),
     SecurableType("CONTACT", ("APPLY", "MODIFY"), transferable=False, supports_future_ownership=True),
     SecurableType("CORTEX EXTENSION", ("READ", "WRITE"), transferable=False),
     SecurableType("CORTEX SEARCH SERVICE", ("MONITOR", "OPERATE", "USAGE"), supports_future_ownership=True),
-    SecurableType("DATA METRIC FUNCTION", ("MONITOR", "USAGE"), supports_all=False, supports_future_ownership=True),
+    SecurableType(
+        "DATA METRIC FUNCTION",
+        ("MONITOR", "USAGE"),
+        supports_all=False,
+        supports_future_ownership=True,
+        has_built_ins=True,
+    ),
     SecurableType("DATASET", ("USAGE",), transferable=False),
     SecurableType("DBT PROJECT", ("MONITOR", "USAGE"), supports_future_ownership=True),
     SecurableType("DYNAMIC TABLE", ("MONITOR", "OPERATE", "SELECT"), supports_future_ownership=True),
@@ -153,7 +163,7 @@ _SCHEMA_TYPES = (
     SecurableType("SNAPSHOT POLICY", ("USAGE",)),
     SecurableType("SNAPSHOT SET", ("USAGE",)),
     SecurableType("STAGE", ("READ", "USAGE", "WRITE"), supports_future_ownership=True),
-    SecurableType("STORAGE LIFECYCLE POLICY", ("APPLY",), supports_all=False, supports_future=False),
+    SecurableType("STORAGE LIFECYCLE POLICY", ("APPLY",), supports_all=False, supports_future=False, deletes_rows=True),
     SecurableType("STREAM", ("SELECT",), supports_future_ownership=True),
     SecurableType("STREAMLIT", ("EMBED", "USAGE"), transferable=False),
     SecurableType("TABLE", _TABLE_PRIVILEGES, supports_future_ownership=True),

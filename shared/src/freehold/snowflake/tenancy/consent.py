@@ -65,7 +65,7 @@ def actions(request: AccessRequest, provider_role: str | None) -> Iterator[Touch
             # The adopter of an object that was there before can grant on it.
             yield replace(container, verb="grantOn", field=request.adoption_field)
     yield from others
-    if request.lifecycle_policy and request.own_object is None:
+    if request.row_deleting_policy and request.own_object is None:
         # The policy deletes rows, as the privilege DELETE would.
         yield from (replace(each, verb="grantOn") for each in others if each.verb == "attachTo")
 

@@ -27,8 +27,8 @@ from freehold.snowflake.sql.bindings import INHERITED, PART_TYPES
 from freehold.snowflake.sql.securables import INSTANCE, PROVIDER_BY_ROLE_TYPE, SECURABLES
 
 _PARTS_OF_OBJECTS = frozenset({*PROVIDER_BY_ROLE_TYPE, *PART_TYPES})
-_BUILT_IN_TYPES = frozenset({"DATA METRIC FUNCTION", "ARTIFACT REPOSITORY"})
-"""Types of which the database SNOWFLAKE has objects that every role may use."""
+_BUILT_IN_TYPES = frozenset(name for name, each in SECURABLES.items() if each.has_built_ins)
+_ROW_DELETING_TYPES = frozenset(name for name, each in SECURABLES.items() if each.deletes_rows)
 _USED_IN_BINDINGS = frozenset({"TAG", "DATA METRIC FUNCTION", "WITH TABLE"})
 """Keywords before an object that a binding uses, and does not change."""
 _USER_STAGE = ("~",)
@@ -142,18 +142,18 @@ class AccessRequest:
         return tuple(objects)
 
     @cached_property
-    def lifecycle_policy(self) -> TouchedObject | None:
-        """The storage lifecycle policy that the spec attaches to a table, whose rows it deletes, or None."""
-        return next((e for e in self.touched if (e.type, e.verb) == ("STORAGE LIFECYCLE POLICY", "use")), None)
+    def row_deleting_policy(self) -> TouchedObject | None:
+        """The policy that the spec attaches to a table, whose rows it deletes, or None."""
+        return next((e for e in self.touched if e.type in _ROW_DELETING_TYPES and e.verb == "use"), None)
 
     @property
     def inherited_by_all_databases(self) -> str:
         """A description of the binding if every database of the account inherits it, or an empty string."""
         for first, last in self._binding_keywords():
-            if first == "EVENT TABLE OF ACCOUNT":
-                return "the event table of the account"
-            if " IN ACCOUNT " in first or (first, last) == ("TAG", "ON ACCOUNT"):
-                return "a tag on the account" if first == "TAG" else "a grant in the account"
+            if " IN ACCOUNT " in first:
+                return "a grant in the account"
+            if isinstance(self.kind, Kind) and isinstance(last, str) and last.endswith(" ACCOUNT"):
+                return self.kind.inherited_from_account
         return ""
 
     def operations(self, provider_role: str | None) -> Iterator[RequiredOperation]:
@@ -195,8 +195,8 @@ class AccessRequest:
             yield required
 
     def _deleted_rows(self) -> Iterator[RequiredOperation]:
-        if policy := self.lifecycle_policy:
-            description = f"deleting rows with storage lifecycle policy {qualified(policy.name)}"
+        if policy := self.row_deleting_policy:
+            description = f"deleting rows with {policy.type.lower()} {qualified(policy.name)}"
             yield RequiredOperation(Operation.FORCE_DESTROY, field_path(policy), description)
 
     def _future_ownership(self) -> Iterator[RequiredOperation]:

@@ -95,7 +95,7 @@ def _on_other_objects(request: AccessRequest) -> Iterator[RequiredVerb]:
             continue
         if each.verb == "grantOn" and transfers:
             yield verb_on(each, "manage", "for a transfer of ownership")
-        elif each.verb == "attachTo" and request.lifecycle_policy:
+        elif each.verb == "attachTo" and request.row_deleting_policy:
             yield verb_on(each, "manage", "for a policy that deletes rows")
         elif each.type == "DATABASE" and (each.verb in ("use", "createIn") or request.grants_only_usage(each)):
             yield replace(verb_on(each, each.verb), or_on_schema=True)

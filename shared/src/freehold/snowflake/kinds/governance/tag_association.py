@@ -287,6 +287,7 @@ TAG_ASSOCIATION = BindingKind(
         list_query=_list_query, matches=_matches, bind=_set, unbind=_unset, value_fields=("tagValue",), rebind=_set
     ),
     privileges={"APPLY TAG": ""},
+    inherited_from_account="a tag on the account",
     rules=(
         exactly_one("tagName", "tagRef"),
         at_most_one("objectName", "objectRef"),

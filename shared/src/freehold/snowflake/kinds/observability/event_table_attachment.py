@@ -105,5 +105,6 @@ EVENT_TABLE_ATTACHMENT = BindingKind(
     rules=(exactly_one("eventTableName", "eventTableRef"), *target_rules("DATABASE")),
     operation=Operation.SET_ACCOUNT_PARAMETERS,
     operation_if=lambda spec: spec.target_type == "ACCOUNT",
+    inherited_from_account="the event table of the account",
     imports=ImportOptions(searches=(_SEARCH,)),
 )

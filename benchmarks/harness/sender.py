@@ -147,7 +147,7 @@ async def main(sender: SenderConfig) -> None:
         await process.run(
             _reconcile_nothing,
             partial(_send, send, sender.rate),
-            partial(sharing.run_early_renewals, process.replica.trigger_rebalance),
+            partial(sharing.run_early_renewals, process.replicas[process_settings.name].trigger_rebalance),
             stalls.watch,
         )
     print(1000 * stalls.longest)

@@ -328,6 +328,13 @@ webhook:
     # Target average CPU usage per pod. A process can use at most one core.
     cpu: 500m
 
+# The processes of the Snowflake controllers. By default, each controller has its own Deployment.
+controllers:
+  # Run the schema controller in the process of the account controller, which saves memory in a small installation. The
+  # two then share a service account, a core and `workers`, and fail and scale together. The values under `account`
+  # configure the pods. It can be changed in a running installation.
+  combined: false
+
 # The controller for databases, warehouses, roles and other account-level objects. It also verifies ProviderConfigs and
 # garbage-collects the unused claims of all domains.
 account:

@@ -60,6 +60,9 @@ def outputs(samples: Path) -> dict[Path, str]:
     for folder, values in _CHARTS.items():
         files[folder / "values.yaml"] = _VALUES_HEADER + chart.defaults(values())
         files[folder / "values.schema.json"] = chart.schema(values)
+    # Templates cannot read values.yaml, but must detect values that `controllers.combined` would ignore.
+    schema_defaults = yaml.safe_dump(yaml.safe_load(chart.defaults(Values()))["schema"])
+    files[Path("charts/freehold/files/schema-defaults.yaml")] = _VALUES_HEADER + schema_defaults
     files[Path("docs/reference/values.md")] = chart.page()
     for name in dashboards.DASHBOARDS:
         files[Path(f"charts/freehold/files/dashboards/freehold-{name}.json")] = dashboards.dashboard(name)

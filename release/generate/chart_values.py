@@ -192,6 +192,14 @@ class Image(Model):
     """Image pull Secrets, as `[{name: ...}]`."""
 
 
+class Controllers(Model):
+    combined: bool = False
+    """Run the schema controller in the process of the account controller, which saves memory in a small installation.
+    The two then share a service account, a core and `workers`, and fail and scale together. The values under `account`
+    configure the pods. It can be changed in a running installation.
+    """
+
+
 class WorkloadIdentity(Model):
     enabled: bool = False
     """Project a service account token into the pods of the Snowflake controllers."""
@@ -483,6 +491,8 @@ class Values(KindSelection):
     """The admission webhook, which checks ownership of an object at `kubectl apply`. Without it, conflicts are reported
     later in conditions.
     """
+    controllers: Controllers = Controllers()
+    """The processes of the Snowflake controllers. By default, each controller has its own Deployment."""
     account: Controller = Controller()
     """The controller for databases, warehouses, roles and other account-level objects. It also verifies ProviderConfigs
     and garbage-collects the unused claims of all domains.

@@ -108,7 +108,7 @@ DASHBOARDS: Mapping[str, PanelRows] = {
     ),
     "processes": (
         (
-            Panel("Shards owned", _sum("pod", "freehold_shards_owned")),
+            Panel("Shards owned", _sum("controller, pod", "freehold_shards_owned")),
             Panel("Queue age", _max("container", "freehold_workqueue_oldest_item_age_seconds"), "s"),
             Panel("Reconciles", _rate("container, result", "freehold_reconciles_total"), "ops"),
             Panel("Reconcile duration, p99", _p99("container", "freehold_reconcile_duration_seconds"), "s"),

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 
 from prometheus_client.parser import text_string_to_metric_families
 
+from freehold_controllers.snowflake.main import FIELD_MANAGER
 from freehold_devstack.snowflake.engine.journal import JournalEntry
 from tests.harness.processes.controllers import ControllerProcess, SnowflakeProcesses
 
@@ -40,7 +41,7 @@ def assert_recorded(journal: Iterable[JournalEntry], processes: SnowflakeProcess
         expected = {name: str(tag[name]) for name in ("kind", "namespace", "uid", "generation", "cause", "manager")}
         expected |= {"resource": tag["name"], "result": "ok" if entry.outcome == "ok" else "failed"}
         assert expected.items() <= line.items()
-        assert tag["manager"] not in ("freehold-account", "freehold-schema")
+        assert tag["manager"] != FIELD_MANAGER
         if tag["cause"] == "deletion":
             assert tag["uid"] in deleted
         else:

@@ -1,4 +1,4 @@
-"""Takes the documented sample of every kind through its lifecycle, with the webhook and both Snowflake controllers."""
+"""Takes the documented sample of every kind through its lifecycle, with the webhook and combined controllers."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ from tests.harness.processes.controllers import SnowflakeProcesses
 from tests.harness.sample_manifests import create_role_providers
 from tests.harness.tenants.seed import PASSWORD
 from tests.harness.tenants.tenant import RETRY_DEADLINE, Tenant
+from tests.smoke.permissions import check_limits_of_combined_controllers
 from tests.smoke.records import assert_cause, assert_recorded
 
 _WRITES = "^(ALTER|COMMENT|CREATE|DROP|GRANT|REVOKE)"
@@ -129,7 +130,8 @@ def _edit(kind: str, name: str) -> _Edit:
 def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(
     tenant: Tenant, other_tenant: Tenant, processes: SnowflakeProcesses
 ) -> None:
-    tenant.allow_export_writes()
+    check_limits_of_combined_controllers(tenant)
+    tenant.allow_export_writes("account")
     tenant.apply_sample_secrets()
     create_role_providers(tenant.emulator.sql, "FREEHOLD")
     since = tenant.emulator.sequence

@@ -179,15 +179,15 @@ groups:
       description: >-
         Add controller replicas, unless the rate limit of an account is saturated.
   - alert: FreeholdShardsUnassigned
-    expr: sum by (namespace, container) (freehold_shards_owned{namespace="freehold"}) < 64
+    expr: sum by (namespace, controller) (freehold_shards_owned{namespace="freehold"}) < 64
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The {{ $labels.container }} controller owns only {{ $value }} of its 64 shards
+      summary: The controller {{ $labels.controller }} owns only {{ $value }} of its 64 shards
       description: >-
         Resources in the other shards are not reconciled. Run `freehold doctor` to check the Leases.
 - name: freehold-components
-  # The chart omits the alerts of disabled components.
+  # The chart omits the alerts of components that have no Deployment.
   rules:
   - alert: FreeholdDown
     expr: absent(freehold_kubernetes_requests_total{namespace="freehold", container="webhook"})

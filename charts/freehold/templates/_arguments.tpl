@@ -2,6 +2,7 @@
 {{- define "freehold.arguments" -}}
 {{- $values := .root.Values }}
 {{- $release := .root.Release }}
+{{- $domains := include "freehold.domains" . | fromJsonArray }}
 {{- $component := .component -}}
 - --health-port=8080
 - --metrics-port={{ $values.metrics.port }}
@@ -47,6 +48,9 @@
 {{- end }}
 
 {{- if has $component (list "account" "schema") }}
+  {{- if $values.controllers.combined }}
+- --combined
+  {{- end }}
 - --release-name={{ $release.Name }}
 - --mode={{ $values.mode }}
 - --installation-id={{ $values.installationID | default (printf "%s/%s" $release.Namespace $release.Name) }}
@@ -73,7 +77,7 @@
 - --no-protect-secrets
 {{- end }}
 
-{{- if eq $component "schema" }}
+{{- if has "schema" $domains }}
   {{- if $values.fieldExports.enabled }}
 - --field-exports
   {{- end }}
@@ -82,7 +86,7 @@
   {{- end }}
 {{- end }}
 
-{{- if has $component (list "webhook" "schema") }}
+{{- if or (eq $component "webhook") (has "schema" $domains) }}
   {{- with $values.sqlStatements.allowedWords }}
 - --sql-statement-words={{ join "," . }}
   {{- end }}

@@ -70,18 +70,30 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }
 {{ .Values.postgres.namespaces | default $watched | toJson }}
 {{- end -}}
 
-{{/* The enabled controllers, as a JSON list. */}}
-{{- define "freehold.domains" -}}
+{{/* The deployed components that run controllers, as a JSON list. */}}
+{{- define "freehold.controllerComponents" -}}
 {{ without (include "freehold.components" . | fromJsonArray) "webhook" | toJson }}
 {{- end -}}
 
-{{/* The enabled components, as a JSON list. */}}
+{{/* The domains that a component runs, as a JSON list. For the webhook, its own name. Arguments: root, component. */}}
+{{- define "freehold.domains" -}}
+{{- if and .root.Values.controllers.combined (eq .component "account") -}}
+["account", "schema"]
+{{- else -}}
+{{ list .component | toJson }}
+{{- end -}}
+{{- end -}}
+
+{{/* The components that have a Deployment, as a JSON list. */}}
 {{- define "freehold.components" -}}
 {{- $enabled := list -}}
 {{- range list "webhook" "account" "schema" "postgres" -}}
 {{- if (get $.Values .).enabled -}}
 {{- $enabled = append $enabled . -}}
 {{- end -}}
+{{- end -}}
+{{- if .Values.controllers.combined -}}
+{{- $enabled = without $enabled "schema" -}}
 {{- end -}}
 {{ toJson $enabled }}
 {{- end -}}

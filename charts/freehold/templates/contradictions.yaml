@@ -6,6 +6,16 @@
 {{- if and .schema.enabled (not .account.enabled) }}
 {{- fail "schema.enabled requires account.enabled: the account controller verifies ProviderConfigs" }}
 {{- end }}
+{{- if .controllers.combined }}
+{{- if not .schema.enabled }}
+{{- fail "controllers.combined requires account.enabled and schema.enabled: it runs both controllers in one process" }}
+{{- end }}
+{{- range $key, $default := $.Files.Get "files/schema-defaults.yaml" | fromYaml }}
+{{- if not (has (index $.Values.schema $key | toJson) (list (toJson $default) (index $.Values.account $key | toJson))) }}
+{{- fail (printf "schema.%[1]s has no effect with controllers.combined, which runs both controllers in the account Deployment; set account.%[1]s instead" $key) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- if and (or .fieldExports.enabled .sqlStatements.enabled) (not .schema.enabled) }}
 {{- fail "fieldExports.enabled and sqlStatements.enabled require schema.enabled: the schema controller runs both kinds" }}
 {{- end }}

@@ -2,9 +2,9 @@
 {{- $labels := include "freehold.labels" (dict "root" .) }}
 {{- define "freehold.controllerFlowSubjects" }}
 {{- $fullname := include "freehold.fullname" . }}
-{{- range $domain := include "freehold.domains" . | fromJsonArray }}
+{{- range $component := include "freehold.controllerComponents" . | fromJsonArray }}
 - kind: ServiceAccount
-  serviceAccount: {name: {{ $fullname }}-{{ $domain }}, namespace: {{ $.Release.Namespace }}}
+  serviceAccount: {name: {{ $fullname }}-{{ $component }}, namespace: {{ $.Release.Namespace }}}
 {{- end }}
 {{- end }}
 # A separate priority level, so that the webhook's requests do not queue behind the requests that it is admitting.

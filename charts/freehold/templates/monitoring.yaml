@@ -82,7 +82,7 @@ spec:
     - name: {{ .name }}
       rules:
         {{- range .rules }}
-        {{- if or (not .labels.container) (get $.Values .labels.container).enabled }}
+        {{- if or (not .labels.container) (has .labels.container (include "freehold.components" $ | fromJsonArray)) }}
         {{- list . | toYaml | nindent 8 }}
         {{- end }}
         {{- end }}

@@ -4,6 +4,16 @@
 {{- $user := printf "system:serviceaccount:%s:%s-" .Release.Namespace $fullname }}
 {{- $controllers := printf "['%[1]saccount', '%[1]sschema', '%[1]spostgres']" $user }}
 {{- $kinds := (.Files.Get "files/permissions.yaml" | fromYaml).kinds }}
+{{- /* With controllers.combined, the account controller can also do what the schema controller can. */}}
+{{- $combined := .Values.controllers.combined }}
+{{- $exporter := "schema" }}
+{{- /* Selects the account controller's updates of Secrets that can change only finalizers. */}}
+{{- $protecting := printf "request.userInfo.username == '%saccount'" $user }}
+{{- if $combined }}
+{{- $_ := set $kinds "account" (concat $kinds.account $kinds.schema) }}
+{{- $exporter = "account" }}
+{{- $protecting = printf "%s && object.metadata.?finalizers != oldObject.metadata.?finalizers" $protecting }}
+{{- end }}
 {{- /* `freehold claims restore`. No role of the chart has the verb. The field manager prevents accidents with kubectl. */}}
 {{- $restoring := "request.?options.?fieldManager.orValue('') == 'freehold-restore' && authorizer.group('freehold.dev').resource('claims').check('restore').allowed()" }}
 # Claims decide what is created, altered or dropped, so no ordinary RBAC rule lets users write them.
@@ -231,10 +241,16 @@ spec:
     - name: controller
       expression: request.userInfo.username in {{ $controllers }}
   variables:
-    - name: own
-      expression: "'freehold-' + request.userInfo.username.substring({{ len $user }})"
     - name: metadata
       expression: "request.operation == 'DELETE' ? oldObject.metadata : object.metadata"
+    # The controller as which the user writes this Lease.
+    - name: own
+      expression: >-
+        {{- if $combined }}
+        request.userInfo.username == '{{ $user }}account' && variables.metadata.name.startsWith('freehold-schema')
+        ? 'freehold-schema' :
+        {{- end }}
+        'freehold-' + request.userInfo.username.substring({{ len $user }})
   validations:
     # The two Snowflake controllers share the Leases that serve as locks.
     - expression: >-
@@ -270,11 +286,11 @@ spec:
         resourceNames: [freehold-secrets]
         operations: [UPDATE]
   matchConditions:
-    # The next policy covers the Secrets that the other controllers write.
+    # The next policy covers the other writes of Secrets.
     - name: controller
       expression: >-
         request.resource.group == ''
-        ? request.userInfo.username == '{{ $user }}account'
+        ? {{ $protecting }}
         : request.userInfo.username in {{ $controllers }}
   validations:
     # The generation of a custom resource changes with its spec.
@@ -308,12 +324,12 @@ spec:
       - {apiGroups: [""], apiVersions: [v1], resources: [secrets, configmaps], operations: [CREATE, UPDATE, DELETE]}
       - {apiGroups: [postgresql.cnpg.io, barmancloud.cnpg.io], apiVersions: ["*"], resources: ["*"], operations: [CREATE, UPDATE]}
   matchConditions:
-    # The previous policy covers the account controller's updates of Secrets.
+    # The previous policy covers the finalizers that the account controller sets on Secrets.
     - name: controller
       expression: >-
         request.userInfo.username in {{ $controllers }}
-        && !(request.userInfo.username == '{{ $user }}account'
-          && request.operation == 'UPDATE' && request.resource.resource == 'secrets')
+        && !(request.operation == 'UPDATE' && request.resource.resource == 'secrets'
+          && {{ $protecting }})
   variables:
     - name: postgres
       expression: request.userInfo.username == '{{ $user }}postgres'
@@ -351,7 +367,7 @@ spec:
     - expression: >-
         variables.postgres
         ? request.resource.group != '' || variables.child
-        : request.userInfo.username == '{{ $user }}schema' && variables.export
+        : request.userInfo.username == '{{ $user }}{{ $exporter }}' && variables.export
       message: a controller can write only the Secrets and ConfigMaps of PostgreSQL resources, and the keys of FieldExports
       reason: Forbidden
     # CloudNativePG runs pods for these objects, and a pod can use any service account of its namespace.

@@ -3,6 +3,7 @@
 {{- $permissions := .Files.Get "files/permissions.yaml" | fromYaml }}
 {{- range $component := include "freehold.components" . | fromJsonArray }}
 {{- $labels := include "freehold.labels" (dict "root" $ "component" $component) }}
+{{- $domains := include "freehold.domains" (dict "root" $ "component" $component) | fromJsonArray }}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -16,7 +17,9 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 rules:
-  {{- toYaml (get $permissions $component) | nindent 2 }}
+  {{- range $domains }}
+  {{- toYaml (get $permissions .) | nindent 2 }}
+  {{- end }}
   {{- if $.Values.metrics.authentication }}
   # Authenticate and authorize metrics requests.
   - apiGroups: [authentication.k8s.io]
@@ -54,7 +57,7 @@ rules:
   # Detect other releases that watch the same namespaces.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    resourceNames: [freehold-{{ $component }}]
+    resourceNames: [freehold-{{ join ", freehold-" $domains }}]
     verbs: [list]
   {{- end }}
 ---
@@ -96,12 +99,12 @@ metadata:
 rules:
   {{- toYaml (get $permissions $role) | nindent 2 }}
 {{- end }}
-{{- /* Arguments: root, domains. */}}
+{{- /* Arguments: root, components. */}}
 {{- define "freehold.controllerSubjects" }}
 {{- $fullname := include "freehold.fullname" .root }}
 subjects:
-  {{- range $domain := .domains }}
-  - {kind: ServiceAccount, name: {{ $fullname }}-{{ $domain }}, namespace: {{ $.root.Release.Namespace }}}
+  {{- range $component := .components }}
+  - {kind: ServiceAccount, name: {{ $fullname }}-{{ $component }}, namespace: {{ $.root.Release.Namespace }}}
   {{- end }}
 {{- end }}
 ---
@@ -126,7 +129,7 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}-leases}
-{{- include "freehold.controllerSubjects" (dict "root" . "domains" (include "freehold.domains" . | fromJsonArray)) }}
+{{- include "freehold.controllerSubjects" (dict "root" . "components" (include "freehold.controllerComponents" . | fromJsonArray)) }}
 ---
 # The status of a Pod proves that a replica has terminated, so that the others need not wait for its Lease to expire.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -149,7 +152,7 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}-pods}
-{{- include "freehold.controllerSubjects" (dict "root" . "domains" (include "freehold.domains" . | fromJsonArray)) }}
+{{- include "freehold.controllerSubjects" (dict "root" . "components" (include "freehold.controllerComponents" . | fromJsonArray)) }}
 {{- if or .Values.crds.enabled (not .Values.otherReleases) }}
 ---
 # A RoleBinding of this name lets Freehold read the Secrets of a namespace. The chart creates it in
@@ -169,7 +172,7 @@ rules:
     resourceNames: [freehold-secrets]
     verbs: [get, patch]
 {{- end }}
-{{- with $readers := without (include "freehold.domains" . | fromJsonArray) "postgres" }}
+{{- with $readers := without (include "freehold.controllerComponents" . | fromJsonArray) "postgres" }}
 {{- range include "freehold.secretNamespaces" $ | fromJsonArray }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -180,7 +183,7 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: freehold-secrets}
-{{- include "freehold.controllerSubjects" (dict "root" $ "domains" $readers) }}
+{{- include "freehold.controllerSubjects" (dict "root" $ "components" $readers) }}
 {{- end }}
 {{- with include "freehold.secretNames" $ | fromJsonArray }}
 ---
@@ -206,7 +209,7 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $fullname }}-credentials}
-{{- include "freehold.controllerSubjects" (dict "root" $ "domains" $readers) }}
+{{- include "freehold.controllerSubjects" (dict "root" $ "components" $readers) }}
 {{- end }}
 {{- end }}
 {{- if and .Values.schema.enabled (or .Values.crds.enabled (not .Values.otherReleases)) }}
@@ -283,6 +286,6 @@ metadata:
   labels:
     {{- $labels | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $fullname }}-postgres-children}
-{{- include "freehold.controllerSubjects" (dict "root" $ "domains" (list "postgres")) }}
+{{- include "freehold.controllerSubjects" (dict "root" $ "components" (list "postgres")) }}
 {{- end }}
 {{- end }}

@@ -1,1 +1,1 @@
-"""The controllers. Each domain runs in its own process, and all Snowflake kinds share one reconciler."""
+"""The controllers. A process runs one or more domains, and all Snowflake kinds share one reconciler."""

@@ -135,12 +135,12 @@ alerts:
       freehold_workqueue_oldest_item_age_seconds{container="schema",pod="b"}: 200+0x180
   FreeholdShardsUnassigned:
     fires:
-      freehold_shards_owned{container="schema",pod="a"}: 21+0x180
-      freehold_shards_owned{container="schema",pod="b"}: 21+0x180
-      freehold_shards_owned{container="account"}: 64+0x180
+      freehold_shards_owned{container="account",controller="freehold-schema",pod="a"}: 21+0x180
+      freehold_shards_owned{container="account",controller="freehold-schema",pod="b"}: 21+0x180
+      freehold_shards_owned{container="account",controller="freehold-account"}: 64+0x180
     quiet:
-      freehold_shards_owned{container="schema",pod="a"}: 32+0x180
-      freehold_shards_owned{container="schema",pod="b"}: 32+0x180
+      freehold_shards_owned{container="account",controller="freehold-schema",pod="a"}: 32+0x180
+      freehold_shards_owned{container="account",controller="freehold-schema",pod="b"}: 32+0x180
   FreeholdDown:
     fires:
       freehold_kubernetes_requests_total{container="webhook"}: 0+1x180

@@ -42,6 +42,13 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
     control_plane.wait_for_crds()
 
 
+def set_combined(control_plane: ControlPlane, *, combined: bool) -> None:
+    """Apply the roles and policies for a value of `controllers.combined`. Nothing is deleted."""
+    values = f"crds.enabled=false,controllers.combined={str(combined).lower()}"
+    for each in _render(control_plane, values, "rbac", "policies"):
+        control_plane.api.apply(each)
+
+
 def select_kinds(*kinds: str) -> tuple[set[str], str]:
     """Return the kinds to install if tests use only these kinds, and the option that disables the others."""
     unused = set(DECLARED_KINDS) - set(kinds)

@@ -171,15 +171,16 @@ def run_snowflake_domains(
 
     Args:
         folder: Holds the logs and the certificate.
-        options: Command-line options of all three processes.
-        controller_options: Further options of the controllers.
+        options: Command-line options of all processes.
+        controller_options: Further options of the controllers. With `--combined`, one process runs both.
         programs: See `ControllerProcess`.
     """
     webhook = WebhookDeployment(control_plane, "freehold", LocalCA(), folder, programs)
     webhook.mount(webhook.issue())
+    domains = ["account"] if "--combined" in controller_options else ["account", "schema"]
     controllers = tuple(
         ControllerProcess(control_plane, domain, folder, *options, *controller_options, programs=programs)
-        for domain in ("account", "schema")
+        for domain in domains
     )
     with closing(webhook):
         # A long admission deadline keeps decisions independent of the machine's load.

@@ -97,8 +97,8 @@ class Tenant:
     def allow_secret_reads(self) -> None:
         self._bind("freehold-secrets", "account", "schema")
 
-    def allow_export_writes(self) -> None:
-        self._bind("freehold-exports", "schema")
+    def allow_export_writes(self, component: str = "schema") -> None:
+        self._bind("freehold-exports", component)
 
     def _bind(self, role: str, *domains: str) -> None:
         """Bind one of the chart's ClusterRoles to the controllers of `domains`."""

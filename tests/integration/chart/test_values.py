@@ -40,6 +40,7 @@ OTHER_VALUE_SETS = {
         *("metrics.tls.enabled=true", "certificates.rootDuration=9000h", "postgres.podDisruptionBudget.enabled=false"),
         "postgres.allNamespaces=true",
     ),
+    "combined": ("controllers.combined=true",),
     "planning": (
         *("mode=ReadOnly", "certificates.mode=provided", "certificates.secretName=mine"),
         *(f"{each}.podDisruptionBudget.enabled=false" for each in ("webhook", "account", "schema")),

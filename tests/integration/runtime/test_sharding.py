@@ -5,6 +5,7 @@ Two replicas run with 2-second Leases and clocks that are two hours apart. Asser
 
 from __future__ import annotations
 
+import re
 import signal
 import time
 from collections.abc import Iterator
@@ -43,6 +44,11 @@ FENCE_DELAY_SECONDS = 2.0
 
 INSTALLED, DISABLED = select_kinds("Database", "DatabaseRole", "Sequence")
 """Installing few kinds keeps restarts of the replicas and the API server fast."""
+
+
+def owns(replica: ControllerProcess, count: int) -> bool:
+    """Return True if the metrics of a replica report this many shards."""
+    return re.findall(r"^freehold_shards_owned\S* (.*)", replica.metrics(), re.MULTILINE) == [f"{count}.0"]
 
 
 class ShardingScenario:
@@ -173,7 +179,7 @@ def test_replica_responds_to_rate_demand_before_lease_renewal(tenant: Tenant, tm
     try:
         replica.wait_ready()
         wait_until(
-            lambda: f"freehold_shards_owned {SHARD_COUNT}" in replica.metrics(),
+            lambda: owns(replica, SHARD_COUNT),
             DEADLINE,
             "the replica to hold all shards",
         )
@@ -200,9 +206,6 @@ def test_shards_are_taken_once_the_pod_status_proves_termination_and_written_lat
         stack.callback(replica.stop)
         replica.wait_ready()
         return replica
-
-    def owns(replica: ControllerProcess, count: int) -> bool:
-        return f"freehold_shards_owned {count}.0" in replica.metrics()
 
     def report(message: str, reason: str = "Error") -> None:
         state = {"terminated": {"exitCode": 137, "reason": reason, "message": message}}
@@ -265,9 +268,7 @@ def test_each_replica_reconciles_its_own_shards(scenario: ShardingScenario) -> N
             name = next(each for each in names if scenario.shard_owner(each) == replica.name)
             scenario.apply_and_wait(name, "made")
             senders.add(scenario.sender("CREATE", name))
-    scenario.group.until(
-        lambda: all(f"freehold_shards_owned {SHARD_COUNT / 2}" in each.metrics() for each in senders), "gauges"
-    )
+    scenario.group.until(lambda: all(owns(each, SHARD_COUNT // 2) for each in senders), "gauges")
     assert not scenario.violations()
 
 
@@ -324,7 +325,7 @@ def test_replicas_survive_api_server_restart_and_miss_no_change(
     processes = [each.pid for each in replicas]
     control_plane.stop_apiserver()
     scenario.group.until(
-        lambda: all("freehold_shards_owned 0" in each.metrics() for each in replicas),
+        lambda: all(owns(each, 0) for each in replicas),
         "all replicas to stop reconciling",
     )
     for each in replicas:

@@ -50,9 +50,12 @@ class Installation:
         return next(iter(self.deployments.values())).labels.get(VERSION_LABEL, "")
 
     @property
-    def domains(self) -> Sequence[Domain]:
-        """The domains that have a controller deployed."""
-        return [each for each in Domain if each.value in self.deployments]
+    def domains(self) -> Mapping[Domain, str]:
+        """The domains that have a controller deployed, each with the component that runs it."""
+        components = {each: each.value for each in Domain if each.value in self.deployments}
+        if Domain.ACCOUNT in components and "--combined" in self._arguments(Domain.ACCOUNT.value):
+            components.setdefault(Domain.SCHEMA, Domain.ACCOUNT.value)
+        return components
 
     @property
     def enabled_kinds(self) -> Sequence[DeclaredKind]:
@@ -67,14 +70,16 @@ class Installation:
     @property
     def watched_namespaces(self) -> Sequence[str]:
         """The namespaces of the release, or none for all. The postgres controller may watch fewer."""
-        return self.flag_values("watch-namespaces", *(each.value for each in self.domains[:1]))
+        return self.flag_values("watch-namespaces", *list(self.domains.values())[:1])
 
     def flag_values(self, name: str, *components: str) -> Sequence[str]:
         """Return the comma-separated values of a flag of the components, or of any. Empty if the flag is not set."""
-        containers = (self.pod_spec(each)["containers"][0] for each in components or self.deployments)
-        arguments = (each for container in containers for each in container.get("args", ()))
+        arguments = (each for component in components or self.deployments for each in self._arguments(component))
         flags = dict(each.partition("=")[::2] for each in arguments)
         return [each for each in flags.get(f"--{name}", "").split(",") if each]
+
+    def _arguments(self, component: str) -> Sequence[str]:
+        return list(self.pod_spec(component)["containers"][0].get("args", ()))
 
     def watches_namespace(self, namespace: str) -> bool:
         """Return True if the namespace is watched. Cluster-scoped resources (empty namespace) always are."""
@@ -212,8 +217,9 @@ def _required_rules(installation: Installation, component: str) -> Iterator[tupl
     if component == WEBHOOK:
         yield from product(rbac.webhook_rules(enabled, PROVIDER_CONFIG), [""])
         return
-    yield from product(rbac.controller_rules(Domain(component), enabled, PROVIDER_CONFIG), [""])
-    yield from product(
-        rbac.child_rules(Domain(component), enabled), installation.flag_values("watch-namespaces", component) or [""]
-    )
+    namespaces = installation.flag_values("watch-namespaces", component) or [""]
+    for domain, runs_in in installation.domains.items():
+        if runs_in == component:
+            yield from product(rbac.controller_rules(domain, enabled, PROVIDER_CONFIG), [""])
+            yield from product(rbac.child_rules(domain, enabled), namespaces)
     yield _LEASE_RULE, installation.namespace

@@ -24,12 +24,12 @@ _MAX_SKEW_SECONDS = 30
 async def check_leases(installation: Installation) -> Findings:
     """Check that every shard is owned by a live replica."""
     leases = await _list_leases(installation)
-    for domain in installation.domains:
-        status, message = evaluate_shard_coverage(f"freehold-{domain.value}", leases, installation.kube.server_time)
+    for domain, component in installation.domains.items():
+        status, message = evaluate_shard_coverage(domain.controller, leases, installation.kube.server_time)
         remedy = (
             ""
             if status is FindingStatus.OK
-            else f"unless a rollout or scaling is in progress, run `{installation.logs_command(domain.value)}`"
+            else f"unless a rollout or scaling is in progress, run `{installation.logs_command(component)}`"
         )
         yield Finding(status, f"{domain.value}: {message}", remedy)
 

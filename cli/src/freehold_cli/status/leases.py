@@ -32,14 +32,14 @@ def of_releases(leases: Sequence[Object]) -> list[Object]:
 
     A tenant can put the label on a Lease of its own, but an admission policy reserves the names of assignment Leases.
     """
-    reserved = {f"freehold-{each.value}" for each in Domain}
+    reserved = {each.controller for each in Domain}
     namespaces = {each.namespace for each in leases if each.name in reserved}
     return [each for each in leases if each.namespace in namespaces]
 
 
 def describe_outage(leases: Iterable[Object], domain: Domain, namespace: str, now: datetime) -> str:
     """Return why no controller reconciles a domain in a namespace, or "". The namespace "" is the cluster."""
-    alive = [each for each in leases if is_replica_lease(each, f"freehold-{domain.value}") and is_alive(each, now)]
+    alive = [each for each in leases if is_replica_lease(each, domain.controller) and is_alive(each, now)]
     if not alive:
         return f"no replica of the {domain.value} controller is renewing its Lease"
     if namespace and all(watched and namespace not in watched for watched in map(parse_watch_namespaces, alive)):

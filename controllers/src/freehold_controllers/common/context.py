@@ -23,7 +23,7 @@ DRIFT_CORRECTIONS = Counter(
 
 @dataclass(frozen=True, slots=True)
 class CommonDependencies:
-    """Dependencies that the controllers of all domains share. `manager` is the field manager, `freehold-<domain>`."""
+    """Dependencies that the controllers of all domains share. `manager` is the field manager."""
 
     kube: KubeClient
     manager: str

@@ -150,7 +150,8 @@ def write_remedy(namespace: str, release_namespace: str) -> str:
         return "Use another namespace than Freehold's own, where the permission would expose the keys of the webhook."
     return (
         f"Create RoleBinding {EXPORTS_ROLE_BINDING} in namespace {namespace} to bind ClusterRole "
-        f"{EXPORTS_ROLE_BINDING} to the schema controller's service account."
+        f"{EXPORTS_ROLE_BINDING} to the schema controller's service account, or with the chart value "
+        "controllers.combined to the account controller's."
     )
 
 

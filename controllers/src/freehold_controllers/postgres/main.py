@@ -97,7 +97,7 @@ async def serve(settings: ManagerSettings, conflict_detail: OwnerDetail) -> None
             on_lost=reset_unacknowledged_connections,
         )
         # Fence Kubernetes writes too, because they create and drop PostgreSQL objects.
-        kube.fence = manager.replica.require_active
+        kube.fence = manager.replicas.require_active
         secrets = SecretCache(manager, tracker)
         deps = PostgresDependencies(
             kube=kube,
@@ -108,7 +108,7 @@ async def serve(settings: ManagerSettings, conflict_detail: OwnerDetail) -> None
             watch_secret=secrets.track,
             conflict_detail=conflict_detail,
             random=SystemRandom(),
-            sql=PsycopgClient(manager.replica.require_active),
+            sql=PsycopgClient(manager.replicas.require_active),
             namespaces=settings.watch_namespaces,
         )
         by_kind: dict[str, Reconcile] = {

@@ -19,7 +19,7 @@ import socket
 import sys
 import termios
 from asyncio.sslproto import SSLProtocol
-from collections.abc import Callable, Coroutine, Iterable, Sequence
+from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from contextlib import AsyncExitStack, suppress
 from contextvars import Context
 from datetime import timedelta
@@ -39,8 +39,7 @@ from freehold.kube.sharding import lease_holder
 from freehold_controllers.runtime import watches
 from freehold_controllers.runtime.fair_queue import FairQueue, Priority
 from freehold_controllers.runtime.settings import ManagerSettings
-from freehold_controllers.runtime.sharding.membership import Replica
-from freehold_controllers.runtime.sharding.peers import OverlappingInstallations
+from freehold_controllers.runtime.sharding.replicas import Replicas
 from freehold_controllers.runtime.sharding.termination import trim_pod, write_termination_message
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch
 from freehold_controllers.runtime.worker import (
@@ -82,6 +81,7 @@ class Manager:
         settings: ManagerSettings,
         watches: Sequence[Watch],
         *,
+        controllers: Mapping[str, str] | None = None,
         key_hooks: KeyHooks | None = None,
         lease_annotations: LeaseAnnotations = lambda _: {},
         on_lost: Callable[[], None] = lambda: None,
@@ -92,16 +92,22 @@ class Manager:
 
         Args:
             watches: Initial watches. The process is not ready until they have synced.
+            controllers: By kind, the controller whose shards divide its resources. Defaults to `settings.name`.
             key_hooks: Controller-specific key handling. By default each key is sharded independently.
             lease_annotations: Returns extra annotations for this replica's Lease.
             on_lost: Called when the replica loses its shards, before their reconciles are aborted.
             readiness_check: Returns the reason an external component is not ready, or None.
             liveness_check: Returns the reason an external component cannot recover, or None.
         """
-        self._overlaps = OverlappingInstallations(
-            kube, settings.namespace, settings.name, settings.watch_namespaces, on_overlap=self._record_overlap_event
+        controllers = controllers or {}
+        self.replicas = Replicas(
+            kube,
+            settings,
+            controllers.values(),
+            lease_annotations=lease_annotations,
+            on_lost=on_lost,
+            on_overlap=self._record_overlap_event,
         )
-        self.replica = Replica(kube, settings, self._overlaps, lease_annotations=lease_annotations, on_lost=on_lost)
         self.recorder = EventRecorder(kube, settings.name, settings.instance)
         self._kube = kube
         self._readiness_check = readiness_check
@@ -118,10 +124,17 @@ class Manager:
         self._watches_with_deletions: set[Watch] = set()
         self._groups = {watch.path.kind: watch.group for watch in watches}
         self.reflectors = {watch.path.kind: reflector for watch, reflector in self._watches.items()}
+        shards_by_kind = {kind: self.replicas[name].shards for kind, name in controllers.items()}
         self._dispatcher = Dispatcher(
-            settings, key_hooks or KeyHooks(), self._queue, self.replica.shards, self.reflectors
+            settings,
+            key_hooks or KeyHooks(),
+            self._queue,
+            self.replicas[settings.name].shards,
+            self.reflectors,
+            shards_by_kind,
         )
-        self.replica.shards.add_listener(self._resume_watches)
+        for each in self.replicas:
+            each.shards.add_listener(self._resume_watches)
 
     def stop(self) -> None:
         """Begin a graceful shutdown."""
@@ -167,9 +180,9 @@ class Manager:
             for task in (recording, *self._running.values()):
                 task.cancel()
 
-    async def run_singleton(self, task: BackgroundTask) -> None:
-        """Run a task on only one replica, the owner of shard 0. Return only when canceled."""
-        shards, changed = self.replica.shards, asyncio.Event()
+    async def run_singleton(self, controller: str, task: BackgroundTask) -> None:
+        """Run a task on only one replica of a controller, the owner of shard 0. Return only when canceled."""
+        shards, changed = self.replicas[controller].shards, asyncio.Event()
         shards.add_listener(lambda opened, closed: changed.set() if 0 in opened | closed else None)
 
         async def run_when_writable() -> None:
@@ -199,23 +212,23 @@ class Manager:
     async def _run_replica(self, reconcile: Reconcile, background: Sequence[BackgroundTask]) -> None:
         """Join the peers and reconcile until shutdown is requested and all shards are released."""
         settings = self._settings
-        selector = f"{CONTROLLER_LABEL}={settings.name}"
-        self.watch(
-            Watch(
-                LEASES, namespace=settings.namespace, label_selector=selector, map_change=self.replica.on_lease_change
-            )
-        )
-        if write_termination_message(settings.termination_log, self.replica.identity):
+        for replica in self.replicas:
+            selector = f"{CONTROLLER_LABEL}={replica.controller}"
             self.watch(
-                Watch(PODS, namespace=settings.namespace, transform=trim_pod, map_change=self.replica.on_pod_change)
+                Watch(LEASES, namespace=settings.namespace, label_selector=selector, map_change=replica.on_lease_change)
+            )
+        if write_termination_message(settings.termination_log, self.replicas.identity):
+            self.watch(
+                Watch(PODS, namespace=settings.namespace, transform=trim_pod, map_change=self.replicas.on_pod_change)
             )
         async with asyncio.TaskGroup() as tasks:
-            tasks.create_task(self.replica.run())
+            tasks.create_task(self.replicas.run())
             tasks.create_task(run_workers(self._queue, reconcile, settings.resync))
             background_tasks = [tasks.create_task(each()) for each in (*background, _release_free_memory)]
             await self._stop.wait()
             self._queue.close()
-            self.replica.leave()
+            for replica in self.replicas:
+                replica.leave()
             for task in background_tasks:
                 task.cancel()
 
@@ -231,7 +244,7 @@ class Manager:
         for watch, reflector in self._watches.items():
             await (reflector.started if watch.large else reflector.attempted).wait()
         pending = [each for each in self._watches.values() if not each.attempted.is_set()]
-        if pending and not await self._has_no_active_peers():
+        if pending and any([await self._may_have_peers(each.controller) for each in self.replicas]):
             self._needs_full_lists.set()
             for each in pending:
                 await each.attempted.wait()
@@ -241,11 +254,11 @@ class Manager:
         with suppress(TimeoutError):
             await asyncio.wait_for(self._needs_full_lists.wait(), _FIRST_PAGE_PAUSE_SECONDS)
 
-    async def _has_no_active_peers(self) -> bool:
+    async def _may_have_peers(self, controller: str) -> bool:
         try:
-            return not lease_holder(await self._kube.get(LEASES, self._settings.name, self._settings.namespace))
+            return bool(lease_holder(await self._kube.get(LEASES, controller, self._settings.namespace)))
         except ApiError as error:
-            return isinstance(error, NotFound)
+            return not isinstance(error, NotFound)
 
     def _group(self, key: Key) -> str:
         """Return the group of a key, or "" if the resource is gone or its kind is not cached."""
@@ -321,15 +334,15 @@ class Manager:
     def _liveness_error(self) -> str | None:
         return hanging_watches_error(self._running) or self._queue.stall_reason() or self._liveness_check()
 
-    def _record_overlap_event(self, reason: str) -> None:
-        metadata = {"name": self._settings.name, "namespace": self._settings.namespace}
+    def _record_overlap_event(self, controller: str, reason: str) -> None:
+        metadata = {"name": controller, "namespace": self._settings.namespace}
         lease = Object({"apiVersion": LEASES.api_version, "kind": LEASES.kind, "metadata": metadata})
         self.recorder.record(lease, "Warning", "NamespacesTaken", reason, action="Start")
 
     def _readiness_error(self) -> str | None:
         if reason := self._readiness_check():
             return reason
-        return self._sync_error() or self._overlaps.blocker
+        return self._sync_error() or self.replicas.blocker
 
     def _sync_error(self) -> str | None:
         missing = [

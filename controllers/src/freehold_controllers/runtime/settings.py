@@ -68,7 +68,7 @@ class ControllerOptions:
     def settings(self, domain: Domain, endpoints: Endpoints) -> ManagerSettings:
         """Build the settings for the controller of a domain."""
         return ManagerSettings(
-            name=f"freehold-{domain.value}",
+            name=domain.controller,
             namespace=self.namespace,
             instance=self.identity or f"{socket.gethostname()}-{os.getpid()}",
             watch_namespaces=frozenset(filter(None, self.watch_namespaces.split(","))),

@@ -226,14 +226,18 @@ class Dispatcher:
         queue: WorkQueue,
         shards: OwnedShards,
         reflectors: Mapping[str, Reflector],
+        shards_by_kind: Mapping[str, OwnedShards] | None = None,
     ) -> None:
+        """`shards` divide the keys of all kinds that are not in `shards_by_kind`."""
         self._settings = settings
         self._key_hooks = key_hooks
         self._queue = queue
-        self._shards = shards
+        self._default_shards = shards
+        self._shards_by_kind = shards_by_kind or {}
         self._reflectors = reflectors
         self._shard_by_key: dict[Key, int] = {}
-        shards.add_listener(self._on_shards_changed)
+        for each in {shards, *self._shards_by_kind.values()}:
+            each.add_listener(partial(self._on_shards_changed, each))
 
     def on_change(self, before: Object | None, after: Object | None) -> None:
         """Handle a watch event for a reconciled resource."""
@@ -269,20 +273,21 @@ class Dispatcher:
 
         A reconcile may write. It therefore starts after the shard's write delay, and uses no observation from before.
         """
-        shard, result = self._shard(key), None
+        shards, shard, result = self._shards(key), self._shard(key), None
         try:
-            if shard is not None and shard in self._shards.open:
-                if delay := self._shards.write_delay(shard):
+            if shard is not None and shard in shards.open:
+                if delay := shards.write_delay(shard):
                     return RetryAfter(timedelta(seconds=delay))
-                async with self._shards.reconciling(shard):
-                    result = await reconcile(key, max(not_before, self._shards.writable_at(shard)))
+                async with shards.reconciling(shard):
+                    result = await reconcile(key, max(not_before, shards.writable_at(shard)))
             return result or Forget()
         finally:
             if isinstance(result, Forget) or not self._owns(key):
                 self._forget(key)
 
-    def _on_shards_changed(self, opened: frozenset[int], closed: frozenset[int]) -> None:
+    def _on_shards_changed(self, shards: OwnedShards, opened: frozenset[int], closed: frozenset[int]) -> None:
         shard_by_key = {**self._shard_by_key, **{key: default_shard(key) for key in self._key_hooks.unwatched()}}
+        shard_by_key = {key: shard for key, shard in shard_by_key.items() if self._shards(key) is shards}
         for key, shard in shard_by_key.items():
             if shard in closed:
                 self._key_hooks.forget(key)
@@ -306,8 +311,11 @@ class Dispatcher:
         reflector = self._reflectors.get(key.kind)
         return reflector.store.get((key.namespace, key.name)) if reflector else None
 
+    def _shards(self, key: Key) -> OwnedShards:
+        return self._shards_by_kind.get(key.kind, self._default_shards)
+
     def _shard(self, key: Key) -> int | None:
         return self._shard_by_key.get(key) if key.kind in self._reflectors else default_shard(key)
 
     def _owns(self, key: Key) -> bool:
-        return self._settings.covers(key.namespace) and self._shard(key) in self._shards.open
+        return self._settings.covers(key.namespace) and self._shard(key) in self._shards(key).open

@@ -1,9 +1,12 @@
-"""Entry points, options and wiring of the `freehold-account` and `freehold-schema` controllers."""
+"""Entry points, options and wiring of the `freehold-account` and `freehold-schema` controllers.
+
+A process runs one domain or both. Two domains in one process share everything except their shards.
+"""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import timedelta
 from enum import StrEnum
 from functools import partial
@@ -84,8 +87,19 @@ from freehold_controllers.snowflake.registry.sync import RegistrySync
 from freehold_controllers.snowflake.released_claims import ReleasedClaimCollector
 from freehold_controllers.snowflake.shard_key import shard_key
 
-ReconcilerFactories = Mapping[ResourceType, Callable[[Dependencies], Reconcile]]
-"""Reconciler factories for the resource types of a domain that are not Snowflake objects."""
+FIELD_MANAGER = "freehold-snowflake"
+"""Field manager of both domains. Server-side apply removes only the status fields that the same manager has set, so the
+name must not depend on the process that runs a domain.
+"""
+
+_CUSTOM_RECONCILERS: Mapping[Domain, Mapping[ResourceType, Callable[[Dependencies], Reconcile]]] = {
+    Domain.ACCOUNT: {PROVIDER_CONFIG.path: ProviderConfigReconciler},
+    Domain.SCHEMA: {
+        FIELD_EXPORT.resource.path: FieldExportReconciler,
+        SQL_STATEMENT.resource.path: SQLStatementReconciler,
+    },
+}
+"""Reconciler factories for the resource types of each domain that are not Snowflake objects."""
 
 Rate = Annotated[int, typer.Option(min=1, max=10_000, help="Default rate limit, in statements per second.")]
 Burst = Annotated[int, typer.Option(min=1, max=10_000, help="Default burst size, in statements.")]
@@ -104,18 +118,16 @@ class Mode(StrEnum):
     READ_ONLY = "ReadOnly"
 
 
-def start(
-    domain: Domain, custom_reconcilers: ReconcilerFactories | None = None, *, collects_garbage: bool = False
-) -> None:
-    """Parse the command line and run the controller of a domain.
-
-    `collects_garbage` is True for the one controller that garbage-collects claims and lock Leases.
-    """
+def start(domain: Domain) -> None:
+    """Parse the command line and run the controller of a domain, or with `--combined` those of both."""
 
     @with_option_groups
     def run(
         options: ControllerOptions,
         endpoints: Endpoints,
+        combined: Annotated[
+            bool, typer.Option("--combined", help="Run both the account and the schema controller.")
+        ] = False,
         installation_id: Annotated[str, typer.Option(help="Display name in query tags and the registry.")] = "freehold",
         release_name: Annotated[
             str, typer.Option(help="Name of the Helm release, from which the ID in the registry is derived.")
@@ -165,20 +177,19 @@ def start(
         log_level: LogLevel = "info",
         log_format: LogFormat = logs.Format.JSON,
     ) -> None:
-        """Reconcile the custom resources of one domain with Snowflake."""
+        """Reconcile custom resources with Snowflake."""
         logs.configure(log_level, log_format)
         settings = options.settings(domain, endpoints)
+        domains = [Domain.ACCOUNT, Domain.SCHEMA] if combined else [domain]
         tune_interpreter()
         with tracing.export_spans(settings.name):
             asyncio.run(
                 serve(
-                    domain,
-                    custom_reconcilers or {},
+                    domains,
                     settings,
                     installation_id,
                     release=f"{settings.namespace}/{release_name}",
                     statement_timeout=timedelta(seconds=statement_timeout),
-                    collects_garbage=collects_garbage,
                     mode=mode,
                     disabled=registry.parse_disabled_kinds(disabled_kinds),
                     rate_limits=RateLimits(
@@ -208,14 +219,12 @@ def start(
 
 
 async def serve(
-    domain: Domain,
-    custom_reconcilers: ReconcilerFactories,
+    domains: Collection[Domain],
     settings: ManagerSettings,
     installation: str,
     *,
     release: str,
     statement_timeout: timedelta,
-    collects_garbage: bool,
     mode: Mode,
     disabled: frozenset[str],
     rate_limits: RateLimits,
@@ -227,7 +236,7 @@ async def serve(
     field_exports: bool,
     sql_policy: ScriptPolicy,
 ) -> None:
-    """Run the controller until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
+    """Run the domains until SIGTERM or SIGINT. The arguments come from `start` and the command line."""
     tracker, claim_index, in_flight = DependencyTracker(), ClaimIndex(KINDS), InFlightStatements(statement_timeout)
     unready = UnreadyIndex()
     read_only, platform = mode is Mode.READ_ONLY, login_policy.platform_namespaces or frozenset()
@@ -237,7 +246,7 @@ async def serve(
     rate_sharing = RateLimitSharing()
 
     def fence() -> None:
-        manager.replica.require_active()
+        manager.replicas.require_active()
 
     def forget(key: Key) -> None:
         reconciler.forget(key)
@@ -261,8 +270,7 @@ async def serve(
     async with kube, snowflake:
         watches = [
             *_build_watches(
-                domain,
-                custom_reconcilers,
+                domains,
                 tracker,
                 claim_index,
                 unready,
@@ -272,7 +280,7 @@ async def serve(
                 snowflake,
                 caches,
                 platform_namespaces=platform,
-                exports=field_exports and FIELD_EXPORT.resource.path in custom_reconcilers,
+                exports=field_exports and FIELD_EXPORT.domain in domains,
             ),
             # Exclude login lock Leases. They could exceed one page, and all replicas must be listed at once.
             Watch(
@@ -284,6 +292,7 @@ async def serve(
             kube,
             settings,
             watches,
+            controllers={path.kind: each.controller for each in domains for path in _reconciled_types(each)},
             key_hooks=KeyHooks(shard_key, forget=forget, restore=restore, eager_kinds=EAGER_KINDS),
             lease_annotations=rate_sharing.lease_annotations,
             on_lost=reset_unacknowledged_connections,
@@ -298,7 +307,7 @@ async def serve(
             kube=kube,
             namespace=settings.namespace,
             platform_namespaces=platform,
-            manager=settings.name,
+            manager=FIELD_MANAGER,
             store=MarkingClaimStore(guard),
             snowflake=snowflake,
             connector=connector,
@@ -322,33 +331,50 @@ async def serve(
             locks=locks,
         )
         reconciler = build_reconciler(deps)
-        by_kind: dict[str, Reconcile] = {kind.name: reconciler for kind in kinds_in_domain(domain)}
-        by_kind |= {path.kind: factory(deps) for path, factory in custom_reconcilers.items()}
-        singletons: list[BackgroundTask] = [locks.run_garbage_collector] if collects_garbage else []
-        if collects_garbage and not read_only:
-            holders = [manager.reflectors[kind] for kind in _KINDS_WITH_CLAIMS if kind not in disabled]
-            claims = manager.reflectors[CLAIM.kind]
-            singletons.append(
-                ClaimCollector(deps.store, claim_index, claims, holders, settings.resync, settings.covers).run
-            )
-            singletons.append(ReleasedClaimCollector(deps, settings.covers, settings.resync).run)
-        if not read_only:
-            kinds = {kind.name for kind in kinds_in_domain(domain)}
-            singletons.append(PointerFollower(deps.store, claim_index, kinds, manager.reflectors, settings.covers).run)
-            marked = {*kinds, *(path.kind for path in custom_reconcilers)}
-            singletons.append(RegistrySync(guard, manager.reflectors[CLAIM.kind], marked, settings.covers).run)
+        by_kind: dict[str, Reconcile] = {}
+        singletons: list[BackgroundTask] = []
+        for domain in domains:
+            by_kind |= {kind.name: reconciler for kind in kinds_in_domain(domain)}
+            by_kind |= {path.kind: factory(deps) for path, factory in _CUSTOM_RECONCILERS[domain].items()}
+            tasks = _singletons(domain, deps, guard, locks, manager.reflectors, settings)
+            singletons += [partial(manager.run_singleton, domain.controller, each) for each in tasks]
         snowflake.breakers.add_listener(
-            partial(
-                _on_breaker_change, manager, snowflake, reconciles_configs=PROVIDER_CONFIG.path in custom_reconcilers
-            )
+            partial(_on_breaker_change, manager, snowflake, reconciles_configs=Domain.ACCOUNT in domains)
         )
         await manager.run(
             partial(_dispatch, by_kind),
-            partial(rate_sharing.run_early_renewals, manager.replica.trigger_rebalance),
+            partial(rate_sharing.run_early_renewals, manager.replicas[settings.name].trigger_rebalance),
             secrets.run_eviction,
             partial(reconciler.resync.run, manager.enqueue_paced, settings.resync),
-            *(partial(manager.run_singleton, each) for each in singletons),
+            *singletons,
         )
+
+
+def _reconciled_types(domain: Domain) -> set[ResourceType]:
+    return {*(kind.resource.path for kind in kinds_in_domain(domain)), *_CUSTOM_RECONCILERS[domain]}
+
+
+def _singletons(
+    domain: Domain,
+    deps: Dependencies,
+    guard: RegistryGuard,
+    locks: LeaseLock,
+    caches: Mapping[str, Reflector],
+    settings: ManagerSettings,
+) -> Iterator[BackgroundTask]:
+    """Yield the tasks that one replica of a domain runs. The account domain collects the garbage of all domains."""
+    if domain is Domain.ACCOUNT:
+        yield locks.run_garbage_collector
+    if deps.read_only:
+        return
+    claims = caches[CLAIM.kind]
+    if domain is Domain.ACCOUNT:
+        holders = [caches[kind] for kind in _KINDS_WITH_CLAIMS if kind not in deps.disabled]
+        yield ClaimCollector(deps.store, deps.claim_index, claims, holders, settings.resync, settings.covers).run
+        yield ReleasedClaimCollector(deps, settings.covers, settings.resync).run
+    kinds = {kind.name for kind in kinds_in_domain(domain)}
+    yield PointerFollower(deps.store, deps.claim_index, kinds, caches, settings.covers).run
+    yield RegistrySync(guard, claims, {path.kind for path in _reconciled_types(domain)}, settings.covers).run
 
 
 def _on_breaker_change(
@@ -383,8 +409,7 @@ def _requests_in_namespace(
 
 
 def _build_watches(
-    domain: Domain,
-    custom_reconcilers: ReconcilerFactories,
+    domains: Collection[Domain],
     tracker: DependencyTracker,
     claim_index: ClaimIndex,
     unready: UnreadyIndex,
@@ -397,14 +422,14 @@ def _build_watches(
     platform_namespaces: frozenset[str],
     exports: bool,
 ) -> list[Watch]:
-    """Return the watches for everything that can affect the domain's resources. Secrets are watched on demand."""
+    """Return the watches for everything that can affect the domains' resources. Secrets are watched on demand."""
 
     def on_claim_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
         claim_index.on_change(before, after)
         if before is not None and (after is None or after.uid != before.uid):
             in_flight.forget(before.uid)
         movers = claim_index.holders_to_move(after) if after else ()
-        ours = ((key, Priority.RETRY) for key in movers if KINDS[key.kind].domain is domain)
+        ours = ((key, Priority.RETRY) for key in movers if KINDS[key.kind].domain in domains)
         return (*tracker.keys_to_enqueue(before, after), *ours)
 
     def on_resource_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
@@ -418,7 +443,7 @@ def _build_watches(
             snowflake.forget(f"{before.namespace}/{before.name}")
         return on_resource_change(before, after)
 
-    reconciled_types = {kind.resource.path for kind in kinds_in_domain(domain)} | custom_reconcilers.keys()
+    reconciled_types = {path for domain in domains for path in _reconciled_types(domain)}
 
     def on_namespace_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
         yield from tracker.keys_to_enqueue(before, after)
@@ -453,7 +478,7 @@ def _build_watches(
         *(
             build_watch(each.resource.path, provider_group if each.uses_provider else no_group)
             for each in CUSTOM_KINDS.values()
-            if domain.can_read(each.domain)
+            if any(domain.can_read(each.domain) for domain in domains)
         ),
         Watch(CLAIM.path, map_change=on_claim_change, transform=watches.trim_claim, large=True),
         Watch(NAMESPACES, map_change=on_namespace_change, transform=watches.trim_namespace),
@@ -462,12 +487,9 @@ def _build_watches(
 
 def account_main() -> None:
     """Run the `freehold-account` controller."""
-    start(Domain.ACCOUNT, {PROVIDER_CONFIG.path: ProviderConfigReconciler}, collects_garbage=True)
+    start(Domain.ACCOUNT)
 
 
 def schema_main() -> None:
     """Run the `freehold-schema` controller."""
-    start(
-        Domain.SCHEMA,
-        {FIELD_EXPORT.resource.path: FieldExportReconciler, SQL_STATEMENT.resource.path: SQLStatementReconciler},
-    )
+    start(Domain.SCHEMA)

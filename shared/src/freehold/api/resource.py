@@ -15,11 +15,16 @@ from freehold.api.model import Model
 
 
 class Domain(Enum):
-    """The controller that reconciles a kind. Its Deployment is named `freehold-<domain>`."""
+    """The controller that reconciles a kind."""
 
     ACCOUNT = "account"
     SCHEMA = "schema"
     POSTGRES = "postgres"
+
+    @property
+    def controller(self) -> str:
+        """Name of the controller's program and of its assignment Lease."""
+        return f"freehold-{self.value}"
 
     def can_read(self, other: Domain) -> bool:
         """Return True if this domain's controller reads the resources of `other`.

@@ -28,10 +28,11 @@ def use_value(variable: ContextVar[_T], value: _T) -> Iterator[None]:
 
 @dataclass(frozen=True, slots=True)
 class FencingToken:
-    """One replica's uninterrupted ownership of a shard, taken at `epoch`. See `ShardOwner`."""
+    """One replica's uninterrupted ownership of a shard of a `controller`, taken at `epoch`. See `ShardOwner`."""
 
     shard: int
     epoch: int
+    controller: str = ""
 
 
 _fencing_token: ContextVar[FencingToken | None] = ContextVar("freehold_fencing_token", default=None)

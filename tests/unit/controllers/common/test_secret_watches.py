@@ -97,7 +97,7 @@ async def test_secret_is_watched_by_name_while_referenced(
         manager, tracker = Manager(kube, SETTINGS, []), DependencyTracker()
         secrets = SecretCache(manager, tracker)
         running = asyncio.create_task(manager.run(RecordingReconciler()))
-        await until(lambda: manager.replica.active)
+        await until(lambda: manager.replicas[SETTINGS.name].active)
         others = set(manager._running)
         for _ in range(3):
             await secrets.track(USER, "n", "password")

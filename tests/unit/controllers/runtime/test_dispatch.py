@@ -30,7 +30,7 @@ class DispatchEnv:
         self.reconciles: list[tuple[Key, int | None]] = []
         self.forgotten: set[Key] = set()
         self.queue = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits()))
-        self._shards = OwnedShards(lambda: None)
+        self._shards = OwnedShards(SETTINGS.name, lambda: None)
         keys = KeyHooks(unwatched=lambda: (A, B), forget=self.forgotten.add)
         self.dispatch = Dispatcher(SETTINGS, keys, self.queue, self._shards, {})
 
@@ -76,7 +76,10 @@ async def test_resource_that_moves_before_its_first_reconcile_is_enqueued_by_the
     def version(shard: int) -> Object:
         return Object({"kind": A.kind, "metadata": {"namespace": A.namespace, "name": A.name}, "spec": {"in": shard}})
 
-    queue, shards = WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits())), OwnedShards(lambda: None)
+    queue, shards = (
+        WorkQueue(Backoff(initial=1, maximum=1), FairQueue(WorkerLimits())),
+        OwnedShards(SETTINGS.name, lambda: None),
+    )
     hooks = KeyHooks(shard=lambda resource: resource.spec["in"])
     dispatch = Dispatcher(SETTINGS, hooks, queue, shards, {A.kind: Mock(store={})})
     shards.update({2: 1}, frozenset({2}))

@@ -190,9 +190,9 @@ async def test_singleton_task_follows_first_shard() -> None:
             states.append(False)
 
     manager = Manager(MemoryKube(), SETTINGS, [])
-    running = asyncio.create_task(manager.run_singleton(singleton))
+    running = asyncio.create_task(manager.run_singleton(SETTINGS.name, singleton))
     for steps, held in enumerate([{0: 1}, {1: 2}, {0: 3, 1: 2}], start=1):
-        manager.replica.shards.update(held, frozenset(held))
+        manager.replicas[SETTINGS.name].shards.update(held, frozenset(held))
         await until(lambda steps=steps: len(states) >= steps)  # type: ignore[misc]
     assert states == [True, False, True]
     running.cancel()
@@ -264,7 +264,7 @@ async def test_list_pauses_after_first_page_only_without_other_replicas(
     ):
         first, second = (Manager(kube, replace(SETTINGS, instance=each), [Watch(THINGS, large=True)]) for each in "12")
         tasks.create_task(first.run(RecordingReconciler()))
-        await until(lambda: bool(first.replica.shards.open))
+        await until(lambda: bool(first.replicas[SETTINGS.name].shards.open))
         tasks.create_task(second.run(RecordingReconciler()))
         await until(second.reflectors["Thing"].synced.is_set)
         assert not first.reflectors["Thing"].synced.is_set()

@@ -55,6 +55,8 @@ from freehold_controllers.runtime.sharding.termination import terminated_replica
 
 _MAX_FAILED_ROUNDS = 3
 
+_LEASE_LOST = "the Lease was lost or not renewed in time; another replica will take over"
+
 
 class ReplicaHealth:
     """Tracks failed rounds since a replica last held a shard.
@@ -93,8 +95,13 @@ class ReplicaHealth:
 _log = logging.getLogger(__name__)
 
 
+def new_identity(instance: str) -> str:
+    """Return a name for one run of an instance, such as a Pod."""
+    return f"{instance}_{uuid4().hex[:8]}"
+
+
 class Replica:
-    """Membership of this process among the replicas of its controller. `identity` is its name in the assignment."""
+    """Membership of this process among the replicas of one `controller`."""
 
     def __init__(
         self,
@@ -102,8 +109,10 @@ class Replica:
         settings: ManagerSettings,
         overlaps: OverlappingInstallations,
         *,
+        identity: str = "",
         lease_annotations: LeaseAnnotations = lambda _: {},
         on_lost: Callable[[], None] = lambda: None,
+        is_process_busy: Callable[[], bool] = lambda: False,
         clock: Callable[[], float] = uptime,
         wall_clock: Callable[[], float] = unix_time,
         exit_process: Callable[[int], object] = os._exit,
@@ -111,21 +120,25 @@ class Replica:
         """Create a replica that holds no shards.
 
         Args:
+            identity: Name in the assignment. Defaults to a new one.
             lease_annotations: Returns extra annotations for this replica's Lease.
             on_lost: Called when the shards are lost, before their reconciles are aborted.
+            is_process_busy: Returns True while a leaving replica must keep its Lease for another controller's work.
             clock: Monotonic time in seconds.
             wall_clock: Wall time in seconds. Used only to detect that `clock` was paused.
             exit_process: Terminates the process with an exit code.
         """
         self._rebalance_requested = asyncio.Event()
-        self.identity = f"{settings.instance}_{uuid4().hex[:8]}"
-        self.shards = OwnedShards(self._rebalance_requested.set)
+        self.controller = settings.name
+        self.identity = identity or new_identity(settings.instance)
+        self.shards = OwnedShards(settings.name, self._rebalance_requested.set)
         self._kube = kube
         self._settings = settings
         self._overlaps = overlaps
         self._clock = clock
         self._wall_clock = wall_clock
         self._on_lost = on_lost
+        self._is_process_busy = is_process_busy
         self._exit_process = exit_process
         self._labels = {CONTROLLER_LABEL: settings.name}
         self._lease = Lease(
@@ -151,14 +164,20 @@ class Replica:
         self._check_clock()
         return self._clock() < self._valid_until
 
+    def require_lease(self) -> None:
+        """Raise `NotActive` unless the replica is `active`."""
+        if not self.active:
+            raise NotActive(_LEASE_LOST)
+
     def require_active(self) -> None:
         """Raise `NotActive` if another process may be working on the current task's key.
 
         Call this fence immediately before sending anything, with no await in between.
         """
+        self.require_lease()
         token = context.current_fencing_token()
-        if not self.active or (token is not None and not self.shards.holds(token)):
-            raise NotActive("the Lease was lost or not renewed in time; another replica will take over")
+        if token is not None and not self.shards.holds(token):
+            raise NotActive(_LEASE_LOST)
 
     def on_lease_change(self, before: Object | None, after: Object | None) -> tuple[()]:
         """Handle a watch event for a Lease of this controller. No keys are enqueued."""
@@ -189,7 +208,7 @@ class Replica:
     async def run(self) -> None:
         """Run rounds until the replica has left."""
         try:
-            while not self._stopping or self.shards.retained:
+            while not self._stopping or self._needs_lease:
                 self._rebalance_requested.clear()
                 started = self._clock()
                 await self._try_round()
@@ -202,6 +221,10 @@ class Replica:
             await self._try_round()
         finally:
             self.shards.abort()
+
+    @property
+    def _needs_lease(self) -> bool:
+        return bool(self.shards.retained) or self._is_process_busy()
 
     @property
     def _leaving(self) -> bool:
@@ -230,7 +253,7 @@ class Replica:
                 self._health.record_failure()
 
     async def _run_round(self) -> None:
-        last = self._leaving and not self.shards.retained
+        last = self._leaving and not self._needs_lease
         if not self._health.not_renewing:
             await self._lease.renew()
         while True:
@@ -289,7 +312,7 @@ class Replica:
         may_take = self._extend_validity() and may_take and not self._leaving
         held = {each: epoch for each, epoch in after.held_by(me).items() if may_take or each in shards.held}
         if held != shards.held:
-            _log.info("this replica owns %d of %d shards", len(held), sharding.SHARD_COUNT)
+            _log.info("this replica owns %d of %d shards of %s", len(held), sharding.SHARD_COUNT, self.controller)
         shards.update(held, desired if may_take else shards.open)
         if written.uid != self._assignment_uid and not shards.busy:
             self._assignment_uid = written.uid

@@ -18,7 +18,12 @@ from freehold.base import context
 from freehold.base.context import FencingToken
 from freehold.telemetry.metrics import REGISTRY
 
-_SHARDS_OWNED = Gauge("freehold_shards_owned", "Shards that this replica owns, out of 64.", registry=REGISTRY)
+_SHARDS_OWNED = Gauge(
+    "freehold_shards_owned",
+    "Shards that this replica owns, out of the 64 of a controller.",
+    ["controller"],
+    registry=REGISTRY,
+)
 
 ShardListener = Callable[[frozenset[int], frozenset[int]], None]
 """Callback that receives the opened shards and the closed shards."""
@@ -31,10 +36,12 @@ class NotActive(Exception):
 class OwnedShards:
     """Shards of one replica. `held` maps each to its epoch, and `open` has those in which reconciles may start."""
 
-    def __init__(self, on_drained: Callable[[], None]) -> None:
+    def __init__(self, controller: str, on_drained: Callable[[], None]) -> None:
         """`on_drained` is called when the last reconcile in a closed shard has ended."""
         self.held: Mapping[int, int] = {}
         self.open: frozenset[int] = frozenset()
+        self._controller = controller
+        self._gauge = _SHARDS_OWNED.labels(controller)
         self._listeners: list[ShardListener] = []
         self._on_drained = on_drained
         self._reconciles: dict[asyncio.Timeout, FencingToken] = {}
@@ -80,7 +87,7 @@ class OwnedShards:
         """Replace the held shards and their epochs. Held shards that are not desired drain."""
         retained = {each for each in self.open if held.get(each) == self.held[each]}
         before, self.held, self.open = self.open, held, frozenset(held.keys() & desired)
-        _SHARDS_OWNED.set(len(held))
+        self._gauge.set(len(held))
         for deadline, token in self._reconciles.items():
             if not self.holds(token) and deadline.when() is None:
                 deadline.reschedule(asyncio.get_running_loop().time())
@@ -103,7 +110,7 @@ class OwnedShards:
         Raises:
             NotActive: The reconcile was canceled because the shard was lost.
         """
-        deadline, token = asyncio.timeout(None), FencingToken(shard, self.held[shard])
+        deadline, token = asyncio.timeout(None), FencingToken(shard, self.held[shard], self._controller)
         self._reconciles[deadline] = token
         try:
             with context.use_fencing_token(token):

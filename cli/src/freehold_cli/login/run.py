@@ -47,6 +47,8 @@ def run_with_login(
     try:
         return asyncio.run(run())
     except CredentialsRefused as error:
+        # The remedies are those of a controller, whose credential is always in a Secret.
+        error.remedy = error.remedy.replace("the Secret", "the connection, environment variable or Secret of the login")
         raise console.fail(error.without_retry, console.EXIT_USAGE) from error
     except session.LOGIN_ERRORS as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error

@@ -167,7 +167,7 @@ def state_of(resource: Object) -> ResourceState:
     blocker = next(iter(blockers), None)
     errors = (each for each in blockers[1:] if each.severity is Severity.ERROR)
     reported = {(each.reason, each.message) for each in blockers}
-    warnings = (each for each in _warnings_and_notices(conditions) if (each.reason, each.message) not in reported)
+    warnings = (each for each in _other_symptoms(conditions, blocker) if (each.reason, each.message) not in reported)
     drift, account = conditions.get(status.DRIFT_DETECTED), resource.status.get("account")
     return ResourceState(
         resource.key,
@@ -243,10 +243,13 @@ def _container(resource: Object, fields: tuple[str, ...]) -> Container | None:
     return Container(resource.namespace, resource.status.get("providerConfig", ""), parts)
 
 
-def _warnings_and_notices(conditions: Mapping[str, Condition]) -> Iterator[Symptom]:
+def _other_symptoms(conditions: Mapping[str, Condition], blocker: Symptom | None) -> Iterator[Symptom]:
     for each in conditions.values():
         is_terminating = (each.type, each.status, each.reason) == (status.READY, "True", Reason.TERMINATING)
-        if each.type in _WARNINGS or is_terminating:
+        if (each.type, each.reason) == (status.REVOKE_PENDING, Reason.GRACE_PERIOD):
+            if blocker is None:
+                yield Symptom(Severity.PENDING, each.reason, each.message, each.last_transition_time)
+        elif each.type in _WARNINGS or is_terminating:
             yield Symptom(Severity.WARNING, each.reason, each.message, each.last_transition_time)
         elif each.type in status.NOTICES or each.reason == Reason.SECRET_NOT_PROTECTED:
             yield Symptom(Severity.NOTICE, each.reason, each.message, each.last_transition_time)

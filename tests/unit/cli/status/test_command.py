@@ -17,7 +17,7 @@ from freehold.kube.objects import LEASES, NAMESPACES, Key, Object, WatchEvent
 from freehold_cli.status.command import watch_summaries
 from freehold_cli.status.output import Screen, render
 from freehold_cli.status.remedies import REMEDIES
-from freehold_cli.status.state import TIME_LIMITS, TYPES, ResourceState, Severity, Symptom
+from freehold_cli.status.state import TIME_LIMITS, TYPES, ResourceState, Severity, Symptom, state_of
 from freehold_cli.status.summary import NO_CONTROLLER, NOT_READABLE, Estate, summarize
 from tests.harness.fakes.clock import START_TIME
 from tests.unit.cli.cluster import CliCluster
@@ -80,6 +80,13 @@ def healthy(cluster: CliCluster) -> None:
 def test_exit_code_follows_the_worst_problem(cluster: CliCluster, condition: str, code: int) -> None:
     put(cluster, "Database a/d", condition)
     assert cluster.run("status", "-A").exit_code == code
+
+
+def test_grace_period_of_a_revoke_is_only_pending(cluster: CliCluster) -> None:
+    waiting = "RevokePending True GracePeriod not revoked yet"
+    assert state_of(put(cluster, "RoleAccess a/r", "Synced False GracePeriod m", waiting)).symptoms == ()
+    paused = state_of(put(cluster, "RoleAccess a/p", "Synced False ReconcilePaused m", waiting))
+    assert [each.severity for each in paused.symptoms] == [Severity.PENDING]
 
 
 @pytest.mark.parametrize(

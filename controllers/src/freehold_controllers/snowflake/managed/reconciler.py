@@ -321,7 +321,7 @@ async def _remove_found(
 
 
 def _report_pending(ctx: ReconcileContext, blocked: Blocked, cause: Blocked, withdrawn: Sequence[Claim]) -> Blocked:
-    ctx.writer.report_pending_revokes([each.spec.identity.fqn for each in withdrawn], cause.message)
+    ctx.writer.report_pending_revokes([each.spec.identity.fqn for each in withdrawn], cause)
     delays = [each for each in (blocked.retry_after, cause.retry_after, *ctx.removal_waits) if each is not None]
     retryable = blocked.retryable or cause.retryable or cause.reason in RETRYABLE
     return replace(blocked, retry_after=min(delays, default=None), retryable=retryable)

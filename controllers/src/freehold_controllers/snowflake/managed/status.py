@@ -312,11 +312,12 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         else:
             self._notices |= self.warning_condition(type_, reason, message)
 
-    def report_pending_revokes(self, grants: Sequence[str], cause: str) -> None:
+    def report_pending_revokes(self, grants: Sequence[str], blocked: Blocked) -> None:
         """Set the RevokePending condition to the first cause. If this is not called, the condition is removed."""
-        cause = message_for(self.resource, cause)
+        cause = message_for(self.resource, blocked.message)
+        reason = Reason.GRACE_PERIOD if blocked.reason is Reason.GRACE_PERIOD else Reason.PRIVILEGE_NOT_REVOKED
         message = f"removed from the spec, but not revoked yet: {format_names(grants)}. Cause: {cause}"
-        self._revoke_pending.setdefault(REVOKE_PENDING, ConditionUpdate("True", Reason.PRIVILEGE_NOT_REVOKED, message))
+        self._revoke_pending.setdefault(REVOKE_PENDING, ConditionUpdate("True", reason, message))
 
     def report_withdrawn_consent(self, grants: Sequence[str], cause: str) -> None:
         """Like `report_pending_revokes`, for rules that have lost the consent of an owner."""

@@ -253,7 +253,7 @@ class ResourcePlan:
         await self._report_notices(plan, rules)
         pending = [(each, blocked) for each, blocked in removals if blocked]
         if pending and not pending[0][0].rule.withdrawn:
-            self.ctx.writer.report_pending_revokes([str(each.rule) for each, _ in pending], pending[0][1].message)
+            self.ctx.writer.report_pending_revokes([str(each.rule) for each, _ in pending], pending[0][1])
         return self._finish(plan, [*self._find_problems(plan, rules), *(blocked for _, blocked in pending)])
 
     async def _abandon_all_after(self, error: SnowflakeError) -> bool:

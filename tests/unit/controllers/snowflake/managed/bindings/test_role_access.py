@@ -267,6 +267,8 @@ async def test_removal_waits_for_the_grace_period(rig: AccessRig) -> None:
     rig.apply_provider_config(deletion={"gracePeriod": "15s"})
     assert await rig.reconcile(rig.access({})) == []
     assert rig.sync_error(key).startswith("GracePeriod")
+    reasons = {each["type"]: each["reason"] for each in rig.stored(key)["status"]["conditions"]}
+    assert reasons["RevokePending"] == "GracePeriod"
 
 
 async def test_removal_continues_after_the_grace_period_although_another_entry_is_stalled() -> None:

@@ -33,7 +33,7 @@ from freehold.custom_kind import CustomKind
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
-from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import dotted_names, name_warnings
 from freehold.snowflake.planner import diff, validation
@@ -152,6 +152,8 @@ def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:
         yield from map(warning, (*(name_warnings(spec) if kind.uses_provider else ()), *kind.warnings(spec)))
     elif not subject.describes_existing_object:
         yield from map(warning, diff.spec_warnings(kind, spec))
+        if isinstance(kind, ObjectKind) and subject.old is None:
+            yield from map(warning, kind.create.warnings(spec))
 
 
 def change_warnings(kind: Kind, resource: Object) -> tuple[str, ...]:

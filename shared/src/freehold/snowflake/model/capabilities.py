@@ -466,6 +466,7 @@ class CreateOptions(Part, Generic[S_contra]):
             the field's clause takes effect only with a later ALTER.
         unique_fields: Fields other than the name that must be unique, so they can also cause "already exists".
         or_replace: Returns True if Snowflake has CREATE OR REPLACE for the object of a spec.
+        warnings: Returns warnings about the creation. An edit of the resource does not repeat them.
     """
 
     modifier: Callable[[S_contra], Sql | None] = lambda _spec: None
@@ -478,6 +479,7 @@ class CreateOptions(Part, Generic[S_contra]):
     initial_values: Mapping[str, object] = field(default_factory=dict)
     unique_fields: tuple[str, ...] = ()
     or_replace: Callable[[S_contra], bool] = lambda _spec: True
+    warnings: Callable[[S_contra], Iterable[str]] = lambda _spec: ()
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("initial_values", self.initial_values)

@@ -126,8 +126,8 @@ def _validate(spec: ComputePoolSpec) -> Iterator[str]:
         yield f"spec.backupInstanceFamilies: {family} is a duplicate or the instanceFamily; remove it"
 
 
-def _warnings(spec: ComputePoolSpec) -> Iterator[str]:
-    if spec.management_policies.expects_new_object and not spec.initially_suspended:
+def _creation_warnings(spec: ComputePoolSpec) -> Iterator[str]:
+    if not spec.initially_suspended:
         yield "the pool starts on creation and its nodes are billed; set initiallySuspended to true"
 
 
@@ -173,7 +173,7 @@ COMPUTE_POOL = ObjectKind(
         compared={"state"},
     ),
     # A backup family must be removed before it becomes the instance family.
-    create=CreateOptions(or_replace=lambda _spec: False),
+    create=CreateOptions(or_replace=lambda _spec: False, warnings=_creation_warnings),
     alter=AlterOptions(separator=" ", discriminator="instanceFamily"),
     drop=DropOptions(
         blockers=(
@@ -203,6 +203,5 @@ COMPUTE_POOL = ObjectKind(
         ),
     ),
     validate=_validate,
-    warnings=_warnings,
     imports=ImportOptions(is_system=lambda row: str(row["name"]).startswith("SYSTEM_COMPUTE_POOL_")),
 )

@@ -373,9 +373,12 @@ def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
     return old != new and ADAPTIVE not in (old, new)
 
 
-def _warnings(spec: WarehouseSpec) -> Iterator[str]:
-    if spec.management_policies.expects_new_object and not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
+def _creation_warnings(spec: WarehouseSpec) -> Iterator[str]:
+    if not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
         yield "the warehouse starts on creation and is billed for at least a minute; set initiallySuspended to true"
+
+
+def _warnings(spec: WarehouseSpec) -> Iterator[str]:
     size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
     if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):
         yield (
@@ -452,7 +455,8 @@ WAREHOUSE = ObjectKind(
         }
     ),
     create=CreateOptions(
-        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None
+        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
+        warnings=_creation_warnings,
     ),
     alter=AlterOptions(
         separator=" ",

@@ -69,7 +69,7 @@ test-slow: $(READY) ## Run the slow tests, with matrices only for the representa
 
 .PHONY: test-cluster
 test-cluster: test-prerequisites ## Run the end-to-end, cert-manager, CloudNativePG, alert and crash tests; needs root and Go
-	$(PYTEST) -m '$(CLUSTER)' -n 3
+	$(PYTEST) --ignore tests/unit --ignore tests/devstack/snowflake -m '$(CLUSTER)' -n 3
 
 .PHONY: test-all
 test-all: OMITTED = $(CLUSTER)

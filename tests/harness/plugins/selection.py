@@ -18,7 +18,12 @@ from tests.harness.plugins.representative_kinds import REPRESENTATIVE_KINDS
 
 _ALL_KINDS = frozenset(each.kind for each in RESOURCES)
 
-_IMPLY_SLOW = frozenset({"matrix", "exhaustive", "client", "crash", "go", "root"})
+_CLUSTER_MARKERS = frozenset({"crash", "go", "root"})
+
+_IMPLY_SLOW = _CLUSTER_MARKERS | {"matrix", "exhaustive", "client"}
+
+_FOLDERS_WITHOUT_CLUSTER = ("tests/unit/", "tests/devstack/snowflake/")
+"""Folders that `make test-cluster` ignores, because their collection takes long."""
 
 _SLOW_FOLDERS = tuple(
     ROOT / "tests" / each
@@ -61,6 +66,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         markers = {each.name for each in item.iter_markers()}
         if markers & _IMPLY_SLOW or str(item.path).startswith(prefixes):
             item.add_marker("slow")
+        if markers & _CLUSTER_MARKERS and item.nodeid.startswith(_FOLDERS_WITHOUT_CLUSTER):
+            raise pytest.UsageError(f"`make test-cluster` does not collect {item.nodeid}; move it to tests/integration")
         if "matrix" in markers:
             matrices.setdefault(item.nodeid.partition("[")[0], []).append(item)
     for cases in matrices.values():

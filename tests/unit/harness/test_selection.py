@@ -100,6 +100,14 @@ def test_unknown_kind_is_rejected_with_a_suggestion(
     assert "KIND 'pipe' is unknown; use one of Pipe" in capsys.readouterr().err
 
 
+def test_cluster_test_is_rejected_in_a_folder_where_it_would_not_run(
+    examples: pytest.Pytester, capsys: pytest.CaptureFixture[str]
+) -> None:
+    examples.makepyfile(**{"tests/unit/test_misplaced": EXAMPLES})
+    assert run(examples).ret == pytest.ExitCode.USAGE_ERROR
+    assert "does not collect tests/unit/test_misplaced.py::test_nodes" in capsys.readouterr().err
+
+
 @pytest.mark.parametrize(("seconds", "reported"), [(0.5, 0), (5, 3)])
 def test_costly_unmarked_tests_are_reported_and_pass(
     examples: pytest.Pytester, capsys: pytest.CaptureFixture[str], seconds: float, reported: int

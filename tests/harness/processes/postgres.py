@@ -108,7 +108,9 @@ def run_postgres(tls: tuple[int, CertificatePair] | None = None, major: int = NE
             os.chown(folder, user, -1)
         programs, data = _programs(user, major), folder / "data"
         _run_as(user, programs / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-sync", "-N")
-        options = f"-k {folder} -c listen_addresses= -c fsync=off -c shared_buffers=16MB"
+        options = f"-k {folder} -c listen_addresses= -c fsync=off -c shared_buffers=16MB -c autovacuum=off"
+        if major == NEWEST:
+            options += " -c scram_iterations=1"  # the default makes up a third of the client's CPU time
         if tls:
             port, pair = tls
             pair.write(data, "server")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from collections.abc import Iterator
+from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass
 from typing import Any, get_args
 
@@ -43,8 +43,9 @@ def primary(major: int) -> Iterator[RealPrimary]:
 
 
 @pytest.fixture
-async def world(primary: RealPrimary) -> PostgresWorld:
-    return await primary.start_world(allowedNamespaces=["*"], allowedRoleOptions=[*get_args(RoleOption)])
+async def world(primary: RealPrimary) -> AsyncIterator[PostgresWorld]:
+    async with primary.reuse_maintenance_session():
+        yield await primary.start_world(allowedNamespaces=["*"], allowedRoleOptions=[*get_args(RoleOption)])
 
 
 @dataclass

@@ -2,14 +2,18 @@
 
 Only CloudNativePG is fake. It sends the statements of CloudNativePG 1.30 (internal/management/controller), and at the
 same times: for a Database once per generation, and for the roles when the Cluster or a password Secret changes.
+
+A reconcile opens dozens of connections, and each costs far more than its query. So the superuser's sessions in the
+maintenance database are reused. Those in all other databases, which tenants can influence, are opened as in production.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from typing import Any
+from unittest.mock import patch
 
 import psycopg
 
@@ -17,6 +21,8 @@ from freehold.base.sql import Sql, identifier, literal
 from freehold.kube.objects import Object
 from freehold.postgres.api.children import CNPG_CLUSTERS
 from freehold.postgres.sql.catalog import METRICS_ROLE
+from freehold.postgres.sql.privileges import MAINTENANCE_DATABASE
+from freehold_controllers.postgres import sql_client
 from freehold_controllers.postgres.sql_client import PsycopgClient, SuperuserLogin
 from freehold_devstack.base.ports import free_ports
 from freehold_devstack.pki import LocalCA
@@ -35,10 +41,11 @@ _ROLE_FLAGS = {"login": "LOGIN", "createdb": "CREATEDB", "replication": "REPLICA
 
 @dataclass(frozen=True, slots=True)
 class RealPrimary:
-    """A server with CloudNativePG's own roles, and the superuser's login over TLS."""
+    """A server with CloudNativePG's own roles, the superuser's login over TLS, and a session of the superuser."""
 
     server: PostgresServer
     login: SuperuserLogin
+    session: psycopg.Connection
 
     def connect(self, role: str = "postgres", database: str = "postgres", password: str = "") -> psycopg.Connection:
         """Open a session in autocommit mode. Without a password it uses the Unix socket, which needs none."""
@@ -49,9 +56,10 @@ class RealPrimary:
 
     def run(self, *statements: str, role: str = "postgres", database: str = "postgres") -> list[tuple[Any, ...]]:
         """Run each statement separately, and return the rows of the last one."""
+        if (role, database) == ("postgres", MAINTENANCE_DATABASE):
+            return _run(self.session, statements)
         with self.connect(role, database) as connection:
-            cursors = [connection.execute(each.encode()) for each in statements]
-            return cursors[-1].fetchall() if cursors and cursors[-1].description else []
+            return _run(connection, statements)
 
     def databases(self) -> list[str]:
         """Return the names of all databases."""
@@ -69,6 +77,25 @@ class RealPrimary:
         assert world.ready(), world.condition("Ready")
         return world
 
+    @asynccontextmanager
+    async def reuse_maintenance_session(self) -> AsyncIterator[None]:
+        """Give the controller's SQL client one session for all its connections to the maintenance database."""
+        connect, options = sql_client._connect, sql_client._format_options(sql_client._SESSION_SETTINGS)
+
+        async def reuse(login: SuperuserLogin, port: int, database: str, options: str, *, pooled: bool) -> object:
+            if database == MAINTENANCE_DATABASE:
+                return nullcontext(session)
+            return await connect(login, port, database, options, pooled=pooled)
+
+        async with await connect(self.login, self.login.port, MAINTENANCE_DATABASE, options, pooled=False) as session:
+            with patch.object(sql_client, "_connect", reuse):
+                yield
+
+
+def _run(connection: psycopg.Connection, statements: Sequence[str]) -> list[tuple[Any, ...]]:
+    cursors = [connection.execute(each.encode()) for each in statements]
+    return cursors[-1].fetchall() if cursors and cursors[-1].description else []
+
 
 @contextmanager
 def run_primary(major: int) -> Iterator[RealPrimary]:
@@ -80,7 +107,9 @@ def run_primary(major: int) -> Iterator[RealPrimary]:
             "CREATE ROLE streaming_replica LOGIN REPLICATION",
             f"CREATE ROLE {METRICS_ROLE} LOGIN IN ROLE pg_monitor",
         )
-        yield RealPrimary(server, SuperuserLogin("localhost", "right", authority.pair.certificate.decode(), port))
+        login = SuperuserLogin("localhost", "right", authority.pair.certificate.decode(), port)
+        with psycopg.connect(host=str(server.folder), port=port, user="postgres", autocommit=True) as session:
+            yield RealPrimary(server, login, session)
 
 
 class _RedirectedClient(PsycopgClient):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 
 from freehold.base.identity import Identity, Name
 from freehold.snowflake.access.held import Principal
@@ -35,13 +36,14 @@ _ON_REQUEST = "tables and views need --kind"
 _IDENTITY_FIELDS = ("databaseName", "schemaName")
 
 
+@cache
 def kinds_by_listing() -> Mapping[ListedType, Sequence[Kind]]:
     """Return the object kinds by the SHOW that lists them."""
     kinds = defaultdict[ListedType, list[Kind]](list)
     objects = (each for each in KINDS.values() if not each.has_bindings)
     for kind in sorted(objects, key=lambda each: kind_of(each.object_type).name):
         kinds[ListedType.of(kind)].append(kind)
-    return kinds
+    return dict(kinds)
 
 
 @dataclass(frozen=True, slots=True)

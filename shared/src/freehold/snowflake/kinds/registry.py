@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import cache
 
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Domain
@@ -37,6 +38,7 @@ OBJECT_TYPES = frozenset(each.object_type for each in KINDS.values() if not each
 """The SQL keywords of the object types that have a kind."""
 
 
+@cache
 def kind_of(object_type: str) -> Kind:
     """Return the plain kind of one of `OBJECT_TYPES`. Of several kinds of one type, it has the shortest name."""
     kinds = (each for each in KINDS.values() if not each.has_bindings and each.object_type == object_type)

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from functools import partial
+from functools import lru_cache, partial
 from itertools import pairwise
 
 from freehold_devstack.snowflake.catalog.model import Context, Statement, TypeRegistry
@@ -56,6 +56,11 @@ def split_tokens(sql: str) -> list[list[Token]]:
     return [tokens for tokens in statements if len(tokens) > 1]
 
 
+# Clients repeat the same short queries. The parser does not change its tokens.
+_cached_split_tokens = lru_cache(maxsize=1024)(split_tokens)
+_MAX_CACHED_LENGTH = 300
+
+
 @dataclass(frozen=True)
 class StatementText:
     """The text of one statement and its location in the request."""
@@ -101,7 +106,7 @@ def parse(sql: str, types: TypeRegistry, *, fold_quoted: bool = False) -> Statem
     Raises:
         SqlError: 000900 for no statement, 000008 for several, 001003 for a syntax error, 000002 for unsupported syntax.
     """
-    statements = split_tokens(sql)
+    statements = _cached_split_tokens(sql) if len(sql) <= _MAX_CACHED_LENGTH else split_tokens(sql)
     if not statements:
         raise errors.empty_statement()
     if len(statements) > 1:

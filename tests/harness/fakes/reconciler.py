@@ -5,11 +5,12 @@ from __future__ import annotations
 import asyncio
 import itertools
 import re
+from collections import ChainMap
 from collections.abc import Awaitable, Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, cast
 
 from freehold.api.annotations import TRANSFER_FROM_ANNOTATION
 from freehold.api.resource import ResourceType
@@ -291,12 +292,40 @@ class FrozenReflector(Reflector):
 
     def __init__(self, kube: MemoryKube, path: ResourceType) -> None:
         super().__init__(kube, path)
-        entries = ((namespace, name, body) for (plural, namespace, name), body in kube.objects.items())
-        self._frozen = {(at, name): Object(deep_copy(body)) for at, name, body in entries if body["kind"] == path.kind}
+        stored = kube.objects.items()
+        self._frozen = {key[1:]: Object(deep_copy(body)) for key, body in stored if body["kind"] == path.kind}
 
     @property
     def store(self) -> Mapping[tuple[str, str], Object]:
         return self._frozen
+
+
+_WATCHED = {path.kind: path for path in (NAMESPACES, *(each.path for each in RESOURCES))}
+
+
+class _EmptyCaches(Mapping[str, Reflector]):
+    """An empty, synced cache for each watched kind. It is created on first use, because a reconcile reads only few."""
+
+    def __init__(self, kube: MemoryKube) -> None:
+        self._kube = kube
+        self._created: dict[str, Reflector] = {}
+
+    def __getitem__(self, kind: str) -> Reflector:
+        if kind not in self._created:
+            self._created[kind] = Reflector(self._kube, _WATCHED[kind])
+            self._created[kind].synced.set()
+        return self._created[kind]
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(_WATCHED)
+
+    def __len__(self) -> int:
+        return len(_WATCHED)
+
+
+def with_caches(reflectors: Mapping[str, Reflector], caches: Mapping[str, Reflector]) -> Mapping[str, Reflector]:
+    """Replace the caches of some kinds, without creating those of the others."""
+    return ChainMap(dict(caches), cast("dict[str, Reflector]", reflectors))
 
 
 class FakeConnector(FixedConnector):
@@ -318,15 +347,12 @@ def build_dependencies(
     secrets: Mapping[str, tuple[str, Mapping[str, str]]] | None = None,
 ) -> Dependencies:
     """Return the dependencies of a newly started controller process."""
-    watched = (NAMESPACES, *(each.path for each in RESOURCES))
-    reflectors = {path.kind: Reflector(kube, path) for path in watched}
-    reflectors[PROVIDER_CONFIG.kind] = FrozenReflector(kube, PROVIDER_CONFIG.path)
-    for each in reflectors.values():
-        each.synced.set()
+    configs = FrozenReflector(kube, PROVIDER_CONFIG.path)
+    configs.synced.set()
     return standalone_dependencies(
         kube,
         snowflake,
-        reflectors,
+        with_caches(_EmptyCaches(kube), {PROVIDER_CONFIG.kind: configs}),
         FakeConnector(account, role),
         StaticSecrets(secrets or {}),
         ListRecorder(events),

@@ -48,6 +48,7 @@ from tests.harness.fakes.reconciler import (
     CrashPoint,
     FrozenReflector,
     build_dependencies,
+    with_caches,
 )
 from tests.harness.sample_manifests import sample_secrets
 
@@ -194,7 +195,9 @@ class ReconcilerRig:
                 for resource in cache.store.values():
                     dependencies.unready.on_change(None, resource)
             reconcile = build_reconciler(
-                replace(dependencies, in_flight=self._in_flight, reflectors={**dependencies.reflectors, **caches})
+                replace(
+                    dependencies, in_flight=self._in_flight, reflectors=with_caches(dependencies.reflectors, caches)
+                )
             )
 
             async def reconcile_once(key: Key) -> None:
@@ -216,7 +219,8 @@ class ReconcilerRig:
         """Move the claims that have no holder and delete unused pointers, as one round in each controller does."""
         async with self.client() as client:
             dependencies = build_dependencies(self.kube, client, lambda: 0.0, self.events)
-        caches = {name: FrozenReflector(self.kube, kind.resource.path) for name, kind in KINDS.items()}
+        holders = KINDS.keys() & {each.spec["holder"]["kind"] for each in self.claims}
+        caches = {name: FrozenReflector(self.kube, KINDS[name].resource.path) for name in holders}
         for cache in caches.values():
             cache.synced.set()
         for each in self.claims:

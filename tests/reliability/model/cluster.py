@@ -6,9 +6,10 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from freehold.api.resource import ResourceType
+from freehold.kube.informer import Reflector
 from freehold.kube.memory import deep_copy
 from freehold.kube.objects import Object
-from tests.harness.fakes.reconciler import CrashingKube, FrozenReflector
+from tests.harness.fakes.reconciler import CrashingKube
 from tests.reliability.model.faults import FaultInjector
 
 
@@ -42,7 +43,7 @@ class NotifyingApi(CrashingKube):
                 self.on_change(Object(before), None)
 
 
-class FreshCache(FrozenReflector):
+class FreshCache(Reflector):
     """A cache that reads directly from the API server's store."""
 
     def __init__(self, kube: NotifyingApi, path: ResourceType) -> None:

@@ -33,7 +33,7 @@ from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.released_claims import MAX_FIRST_DELAY, ReleasedClaimCollector
 from tests.harness.fakes.clock import ManualClock, VirtualLoop
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlAccount, SqlConnection
-from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, ProcessCrashed, build_dependencies
+from tests.harness.fakes.reconciler import IN_FLIGHT_SECONDS, ProcessCrashed, build_dependencies, with_caches
 from tests.reliability.model.cluster import FreshCache, NotifyingApi
 from tests.reliability.model.external_changes import apply_external_change
 from tests.reliability.model.faults import FaultInjector
@@ -82,7 +82,7 @@ class ModelEnvironment:
         caches = {path.kind: FreshCache(self.kube, path) for path in paths}
         for cache in caches.values():
             cache.synced.set()
-        self._deps = replace(deps, reflectors={**deps.reflectors, **caches})
+        self._deps = replace(deps, reflectors=with_caches(deps.reflectors, caches))
         for each in self.users.claims:
             self._deps.claim_index.on_change(None, each)
         for each in self.users.resources:

@@ -59,6 +59,7 @@ from tests.harness.fakes.reconciler import (
     CrashPoint,
     FrozenReflector,
     build_dependencies,
+    with_caches,
 )
 from tests.harness.sample_manifests import QUERIED_KINDS
 from tests.reliability.properties.generators import prerequisites
@@ -173,7 +174,7 @@ class PropertyEnvironment:
         deps = build_dependencies(
             self._kube, InterceptedClient(self.accounts, self._execute, clock), clock, [], secrets=secrets
         )
-        self._deps = replace(deps, reflectors={**deps.reflectors, **self._caches})
+        self._deps = replace(deps, reflectors=with_caches(deps.reflectors, self._caches))
         self._reconciler = ManagedReconciler(self._deps)
         self._statements = SQLStatementReconciler(replace(self._deps, sql_policy=ScriptPolicy(enabled=True)))
 

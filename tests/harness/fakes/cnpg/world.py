@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from copy import deepcopy
 from datetime import datetime, timedelta
 from random import Random
 from typing import Any
@@ -101,6 +102,11 @@ class PostgresWorld:
         for path in WATCHED_TYPES:
             for each in self.api.all(path):
                 self._deliver_event(path, None, each)
+
+    def copy(self) -> PostgresWorld:
+        """Return an independent world in the same state, including the memory of the controller."""
+        # An iterator cannot be copied, and versions only need to increase.
+        return deepcopy(self, {id(self.api._versions): self.api._versions})
 
     async def run(self, seconds: int = 45) -> None:
         """Advance time. With 0 seconds, only the controller runs, until its queue is empty."""

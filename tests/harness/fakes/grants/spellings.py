@@ -25,7 +25,7 @@ from freehold_devstack.snowflake.sql import errors
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.emulated_account import SqlConnection
 from tests.harness.fakes.estate import Estate
-from tests.harness.fakes.reconciler import DEFINITIONS, FrozenReflector, build_dependencies
+from tests.harness.fakes.reconciler import DEFINITIONS, FrozenReflector, build_dependencies, with_caches
 
 ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 
@@ -239,7 +239,7 @@ class AccessEstate(Estate):
             dependencies = self.adjust(build_dependencies(self.kube, client, lambda: 0.0, self.events))
             for each in self.claims:
                 dependencies.claim_index.on_change(None, each)
-            reflectors = {**dependencies.reflectors, CLAIM.kind: FrozenReflector(self.kube, CLAIM.path)}
+            reflectors = with_caches(dependencies.reflectors, {CLAIM.kind: FrozenReflector(self.kube, CLAIM.path)})
             collector = ReleasedClaimCollector(replace(dependencies, reflectors=reflectors), clock=lambda: now)
             await collector.collect_due()
             now = after.total_seconds()

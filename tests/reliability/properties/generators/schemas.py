@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 from typing import Any
 
 from cel_expr_python import cel
@@ -51,10 +52,16 @@ class CelRule:
         if self.is_transition and before is None:
             return True
         bindings = {"self": self._select_fields(value), "oldSelf": self._select_fields(before or {})}
-        return self.program.eval(data=bindings).value() is True
+        return _evaluate(self, json.dumps(bindings))
 
     def _select_fields(self, value: Mapping[str, Any]) -> dict[str, Any]:
         return {name: value[name] for name in self.fields if name in value}
+
+
+@lru_cache(maxsize=4096)
+def _evaluate(rule: CelRule, bindings: str) -> bool:
+    """Evaluate a rule with the bindings in JSON. The generator changes one field at a time, so most calls repeat."""
+    return rule.program.eval(data=json.loads(bindings)).value() is True
 
 
 @dataclass(frozen=True)

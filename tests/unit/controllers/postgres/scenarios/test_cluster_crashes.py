@@ -87,12 +87,13 @@ def _final_state(world: PostgresWorld) -> object:
 @pytest.mark.parametrize("scenario", SCENARIOS)
 async def test_fault_at_any_write_does_not_change_final_state(scenario: str, fault: str) -> None:
     baseline = await _start_scenario(scenario)
+    started = baseline.copy()
     await baseline.run(35)
     assert baseline.api.writes
     assert not baseline.find() or baseline.ready()
     error, after = FAULTS[fault]
     for number, write in enumerate(baseline.api.writes):
-        world = await _start_scenario(scenario)
+        world = started.copy()
         world.api.fail(number, error, after=after)
         await world.run(35)
         assert _final_state(world) == _final_state(baseline), f"{fault} {write}"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 
 import pytest
 
@@ -62,8 +63,7 @@ async def restored(app: Application) -> None:
 Scenario = Callable[[Application], Awaitable[None]]
 
 
-async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, object]:
-    """Run a scenario and return its write count and final state. CloudNativePG keeps running during the crash."""
+async def _start_scenario(scenario: Scenario) -> Application:
     world = PostgresWorld()
     world.declare_class()
     world.declare(allowedNamespaces=["team"])
@@ -71,6 +71,12 @@ async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, 
     app = Application(world, namespace="team")
     await scenario(app)
     world.clear_history()
+    return app
+
+
+async def _finish_scenario(app: Application, crash_at: int | None) -> tuple[int, object]:
+    """Return the write count and the final state. CloudNativePG keeps running during the crash."""
+    world = app.world
     if crash_at is not None:
         world.api.fail(crash_at, ControllerKilled())
     await world.run(10)
@@ -91,7 +97,10 @@ async def _run_scenario(scenario: Scenario, crash_at: int | None) -> tuple[int, 
     ],
 )
 async def test_crash_between_any_two_writes_does_not_change_final_state(scenario: Scenario) -> None:
-    writes, expected = await _run_scenario(scenario, None)
+    app = await _start_scenario(scenario)
+    started = app.world.copy()
+    writes, expected = await _finish_scenario(app, None)
     assert writes
     for crash_at in range(writes):
-        assert (await _run_scenario(scenario, crash_at))[1] == expected, f"crashed before write {crash_at}"
+        _, state = await _finish_scenario(replace(app, world=started.copy()), crash_at)
+        assert state == expected, f"crashed before write {crash_at}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
+from sys import intern
 from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
@@ -76,7 +77,9 @@ class ClaimIndex:
                     self._add(claim.name, *parsed)
 
     def _add(self, name: str, identity: Identity, spec: ClaimSpec) -> None:
-        holder = spec.holder
+        # Most claims have these strings in common.
+        holder = Key(intern(spec.holder.kind), intern(spec.holder.namespace), spec.holder.name)
+        holder_key = intern(spec.holder.group), holder.kind, holder.namespace, holder.name
         self._identities[name] = identity
         if not spec.protects_container:
             self._unverified.add(name)
@@ -87,16 +90,16 @@ class ClaimIndex:
             if change.left:
                 self._moves[name] = change
         if spec.held:
-            self._by_holder[holder.key][name] = spec.may_own_object
+            self._by_holder[holder_key][name] = spec.may_own_object
         if spec.reservation:
-            _set_member(self._reservations, holder.key, name, exists=True)
+            _set_member(self._reservations, holder_key, name, exists=True)
         if grantee := identity.grantee_hash:
-            self._by_grantee[grantee, identity.is_bulk][identity] = holder.resource_key
+            self._by_grantee[grantee, identity.is_bulk][identity] = holder
         if NameChange.of(spec):
             return
-        self._by_container[_container_key(identity)][name] = identity, None if spec.released else holder.resource_key
+        self._by_container[_container_key(identity)][name] = identity, None if spec.released else holder
         if spec.may_own_object and (objects := followed_objects(spec)):
-            self._followers[name] = Follower(holder.resource_key, not spec.held, objects)
+            self._followers[name] = Follower(holder, not spec.held, objects)
             for each in objects:
                 self._by_followed[each][name] = self._followers[name]
 

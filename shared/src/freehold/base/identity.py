@@ -18,6 +18,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import pairwise
+from sys import intern
 from typing import Any
 
 from freehold.base.identifiers import InvalidName, qualified, split, validate_name, with_arguments
@@ -240,6 +241,8 @@ class Identity:
     @lru_cache(maxsize=_RECENT)
     def parse(account: str, namespace_class: str, fqn: str) -> Identity:
         """Parse the output of `fqn`, or raise InvalidName."""
+        # A controller keeps the identity of every claim, and most of their strings repeat.
+        account, namespace_class = intern(account), intern(namespace_class)
         elements = tuple(_tokenize(fqn))
         match elements:
             case (Name() as name,):
@@ -301,7 +304,7 @@ def _tokenize(fqn: str) -> Iterator[str | Name]:
     position = 0
     while position < len(fqn):
         if keywords := _KEYWORDS.match(fqn, position):
-            yield keywords[0]
+            yield intern(keywords[0])
             position = keywords.end()
         elif quoted := _NAME.match(fqn, position):
             position = quoted.end()
@@ -310,7 +313,8 @@ def _tokenize(fqn: str) -> Iterator[str | Name]:
                 end = _find_closing_parenthesis(fqn, position)
                 arguments = split_arguments(fqn[position + 1 : end])
                 position = end + 1
-            yield Name(split(quoted[0]), arguments)
+            *container, own_name = split(quoted[0])
+            yield Name((*map(intern, container), own_name), arguments)
         else:
             break
         if position == len(fqn):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from sys import intern
 from typing import Any, TypeVar
 
 from pydantic import BaseModel
@@ -67,7 +68,8 @@ class Object:
 
     @property
     def key(self) -> Key:
-        return Key(self.kind, self.namespace, self.name)
+        # Several indexes keep a key for each resource.
+        return Key(intern(self.kind), intern(self.namespace), self.name)
 
     @property
     def name(self) -> str:

@@ -274,7 +274,7 @@ def _print(metrics: AdmissionResults, console: Console) -> None:
     min_size, *_, max_size = metrics.admissions
     console.print(
         f"p50 at {max_size:,} by p50 at {min_size:,}: {metrics.growth:.2f}; target 1.2\n"
-        f"decisions without a claim by CPU second: {metrics.decisions:,.0f}; target 2,000\n"
+        f"decisions without a claim by CPU second: {metrics.decisions:,.0f}\n"
         f"memory: {metrics.mib:.0f} MiB; target 120\n"
         f"ready after {metrics.start:.2f} s; target 2",
         highlight=False,

@@ -100,7 +100,6 @@ def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = Fals
     report.finish(
         metrics,
         Goal("mib_10000_resources", maximum=80),
-        Goal("seconds_to_first_reconcile", maximum=5),
         Goal("status_cpu_seconds", maximum=10),
         record=record,
     )

@@ -6,6 +6,8 @@ import signal
 import subprocess
 import urllib.request
 from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -22,6 +24,7 @@ from freehold.snowflake.kinds.databases.schema import SCHEMA
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.kinds.tables.table import TABLE
 from freehold_devstack.base.ports import free_ports
+from tests.harness.processes.chart import set_combined
 from tests.harness.processes.controllers import ControllerProcess
 from tests.harness.tenants.seed import PASSWORD
 
@@ -72,21 +75,28 @@ class Freehold(Operator):
         """Start the webhook from the folder `programs`, and register it."""
         super().__init__(installation, dataset)
         self._controllers: dict[str, ControllerProcess] = {}
+        self._combined = False
         self._webhook = installation.start_webhook(programs)
 
     @property
     def running(self) -> bool:
         return bool(self._controllers)
 
-    def has_option(self, name: str) -> bool:
-        """Return whether the controllers have a command-line option."""
-        command = (self.installation.programs / "freehold-account", "--help")
-        return name in subprocess.check_output(command, text=True, env={"COLUMNS": "400"})
+    @contextmanager
+    def combined(self) -> Iterator[None]:
+        """Within the context, start both controllers as one process, as the chart value `controllers.combined` does."""
+        set_combined(self.installation.control_plane, combined=True)
+        self._combined = True
+        yield
+        self._combined = False
+        set_combined(self.installation.control_plane, combined=False)
 
     def start(self, *options: str) -> None:
-        self._controllers = {
-            each: self.installation.start_replica(*options, domain=each) for each in ("account", "schema")
-        }
+        start = self.installation.start_replica
+        if self._combined:
+            self._controllers = {"combined": start("--combined", *options, domain="account")}
+        else:
+            self._controllers = {each: start(*options, domain=each) for each in ("account", "schema")}
 
     def stop(self) -> None:
         while self._controllers:

@@ -257,3 +257,8 @@ def test_lock_file_pins_every_spec_and_contains_no_host(environment: conda.Conda
     pins = yaml.safe_load(conda.LOCK_FILE.read_text())[environment.name]["linux-64"]
     for each in environment.packages:
         assert any(f"/{each.name}-{each.version}" in path for path in pins), each.spec
+
+
+def test_python_has_the_version_of_the_images() -> None:
+    (python,) = conda.IMAGE_PYTHON.packages
+    assert f"/python:{python.version}-" in (conda.LOCK_FILE.parents[1] / "Dockerfile").read_text()

@@ -276,10 +276,13 @@ PUBLISHING = CondaEnvironment(
     ),
 )
 
+IMAGE_PYTHON = CondaEnvironment("python", "Python", (Package("python", "3.13", ("python3",), "3.13.*", "python@3.13"),))
+"""The Python version of the Dockerfile, for benchmarks."""
+
 WITHOUT_ROOT = (KUBERNETES, *POSTGRESQL.values(), FLUX, ACTIONLINT, PUBLISHING)
 """The environments of the tests that need no root."""
 
-ENVIRONMENTS = (*WITHOUT_ROOT, UPGRADE_POSTGRESQL[17], SEAWEEDFS)
+ENVIRONMENTS = (*WITHOUT_ROOT, UPGRADE_POSTGRESQL[17], SEAWEEDFS, IMAGE_PYTHON)
 
 
 class _Progress(rattler.InstallerReporter):

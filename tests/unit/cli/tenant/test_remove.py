@@ -282,14 +282,20 @@ def test_service_roles_are_revoked_from_outsiders() -> None:
     assert held(estate, "ROLE FINANCE") == set()
 
 
-def test_application_roles_are_revoked_from_outsiders_and_instances_are_reported() -> None:
+def test_application_and_instance_roles_are_revoked_from_outsiders() -> None:
     estate = account()
     estate.sql(f"GRANT CREATE APPLICATION ON ACCOUNT TO ROLE {TEAM}")
     work = """
     CREATE APPLICATION APP FROM LISTING L; GRANT APPLICATION ROLE APP.VIEWER TO ROLE FINANCE
     CREATE SNOWFLAKE.CORE.BUDGET SALES.S.MONTHLY()
+    GRANT SNOWFLAKE.CORE.BUDGET ROLE SALES.S.MONTHLY!VIEWER TO ROLE FINANCE
     """
     run(estate, TEAM, work)
+    estate.sql("GRANT CREATE DATABASE ROLE, USAGE ON DATABASE SALES TO ROLE FINANCE")
+    run(estate, "FINANCE", "CREATE DATABASE ROLE SALES.AUDIT")
+    estate.sql("GRANT OWNERSHIP ON DATABASE ROLE SALES.AUDIT TO ROLE SYSADMIN COPY CURRENT GRANTS")
+    estate.sql("GRANT SNOWFLAKE.CORE.BUDGET ROLE SALES.S.MONTHLY!ADMIN TO DATABASE ROLE SALES.AUDIT")
     result = remove(estate, answer="y\n", code=1)
+    assert held(estate, "DATABASE ROLE SALES.AUDIT") <= {("USAGE", "SALES")}
     assert "INSTANCE SALES.S.MONTHLY" in result.output
     assert held(estate, "ROLE FINANCE") == set(), result.output

@@ -6,15 +6,15 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import partial
 
 from freehold.base import sql
-from freehold.base.identifiers import unquote
 from freehold.snowflake.access.graph import AccessGraph
 from freehold.snowflake.access.held import HeldGrant, Principal, with_imported_privileges
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, OWNERSHIP, Grant
+from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, OWNERSHIP, Grant, owned_providers
 from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
+from freehold.snowflake.sql.securables import INSTANCE
 from freehold_cli.access.hierarchy import walk
 from freehold_cli.importers.access.account import STEP, AccountGrants
 from freehold_cli.importers.access.listing import GrantReader
@@ -47,14 +47,17 @@ class TeamReader:
         ownerships = [each for each in grants if is_ownership(each) and each.grantee in roles and not each.built_in]
         objects = [each.grant for each in ownerships if each.recognized and each.grant.type not in _PRINCIPAL_TYPES]
         objects += (Grant(OWNERSHIP, *each) for each in sorted(principals))
-        objects += _applications(ownerships)
+        objects += _role_providers(ownerships)
         if self._grants.incomplete:
             objects += await self._list_by_owner(owners, roles)
         owned = {ownership_of(each): each for each in objects}
 
         shared = await AccountGrants(self._grants, self._inventory, self._progress).shared_databases()
-        for listing in await self._progress.map(STEP, partial(self._grants_on, shared), owned.values()):
+        securables = [each for each in owned.values() if each.type != INSTANCE]
+        for listing in await self._progress.map(STEP, partial(self._grants_on, shared), securables):
             grants += listing
+        if instances := {each for each in owned if each.type == INSTANCE}:
+            grants += await self._members_of_instance_roles(instances, owners, roles)
         graph = AccessGraph(with_imported_privileges(grants, shared), disabled=owners.disabled, shared=shared)
         running = [(kind, each) for kind in RUNNING_KINDS for each in await self._running(kind, owned)]
         problems = await self._check_integrations(owned)
@@ -103,6 +106,18 @@ class TeamReader:
             grants += await self._grants.future_grants_in(securable.parts)
         return grants
 
+    async def _members_of_instance_roles(
+        self, instances: Collection[Grant], owners: Owners, own: Collection[Principal]
+    ) -> list[HeldGrant]:
+        """Read the grants of every other role that can be a member. An instance role has no SHOW GRANTS OF."""
+        roles = {each for each in owners.rows if each.is_role}
+        for database in sorted({each.parts[:1] for each in instances}):
+            listed = await self._inventory.objects(kind_of("DATABASE ROLE"), database)
+            roles.update(Principal.role(each.parts) for each in listed)
+        listings = await self._progress.map(STEP, self._grants.grants_to, sorted(roles.difference(own)))
+        members = [each for listing in listings for each in listing if ownership_of(each.grant) in instances]
+        return await self._grants.with_classes(members)
+
     async def _running(self, kind: Kind, owned: Mapping[Grant, Grant]) -> list[Target]:
         object_class = Grant(OWNERSHIP, kind.securable, ()).canonical.type
         names = {each.parts for each in owned if each.type == object_class}
@@ -149,11 +164,11 @@ class TeamReader:
             )
 
 
-def _applications(ownerships: Iterable[HeldGrant]) -> Iterator[Grant]:
-    """Yield the team's applications. They are also reported as problems, because nothing suspends their code."""
-    for each in ownerships:
-        if each.grant.type == "APPLICATION":
-            yield each.grant._replace(parts=(unquote(each.grant.parts[0]),))
+def _role_providers(ownerships: Iterable[HeldGrant]) -> list[Grant]:
+    """Return the team's applications and instances. They are also problems, because nothing suspends their code."""
+    unrecognized = (each.grant for each in ownerships if not each.recognized)
+    rows = ({"privilege": OWNERSHIP, "granted_on": each.type, "name": ".".join(each.parts)} for each in unrecognized)
+    return [Grant(OWNERSHIP, *each) for each in sorted(owned_providers(rows))]
 
 
 def _owned_database_role(held: HeldGrant) -> Principal | None:

@@ -108,7 +108,7 @@ class GrantPlanner:
             decisions = decide(rules, (), account, proof)
         if contested := {held for each in decisions for held in each.contested}:
             # A proof precedes its GRANT, so the claims are read after the grants.
-            has_moved = any(each.selection.trace.renamed for each in decisions)
+            has_moved = any(each.selection.trace.renamed or each.selection.trace.swapped for each in decisions)
             only_bulk = not (has_moved or any(each.rule.is_bulk for each in decisions))
             grantees = {grantee for grantee, _ in contested}.union(
                 each.rule.grantee for each in decisions if each.contested
@@ -160,6 +160,9 @@ class GrantPlanner:
         clones = rule.record.clones
         if rule.declared and rule.adopts:
             clones = None
+        elif rule.declared and not rule.prefix and _is_in_database(rule):
+            databases = instances.matched_databases(rule, account.objects)
+            clones = instances.update_clones(rule, databases, self.find_clones(databases))
         elif rule.declared and not rule.is_applied and _is_in_database(rule) and not find_absent(rule, account):
             clones = instances.format_clones(self.find_clones([rule.prefix]), rule.prefix)
         if clones == rule.record.clones:

@@ -13,7 +13,7 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Unresolved, resolve_provider
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.objects import Key
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import STATEMENT_TIMED_OUT, SnowflakeError
 from freehold.snowflake.model.spec import clone_source, without_clone_source
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.observer.clones import review_clone
@@ -23,9 +23,14 @@ from freehold.snowflake.tenancy.consent import Consent
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.external import CLONE_TIMEOUT, ExternalClient
 from freehold_controllers.snowflake.managed.prepare import unresolved_error
 from freehold_controllers.snowflake.managed.status import ManagedStatusWriter
+
+_TIME_LIMIT = (
+    f"Snowflake cancels a clone after {CLONE_TIMEOUT.seconds // 60} minutes, or after a lower requestTimeoutSeconds of "
+    "the ProviderConfig. If the source needs longer, remove spec.cloneFrom and clone its schemas or tables separately."
+)
 
 
 async def for_create(
@@ -43,11 +48,13 @@ async def for_create(
         return replace(managed, spec=without_clone_source(managed.spec))
     if has_pending_create(handle.spec):
         if deps.in_flight.find(handle.uid, handle.spec, managed.kind):
-            message = f"waiting for an earlier CREATE of {client.target}, which may still be running"
+            message = f"waiting for an earlier CREATE of {client.target}, which may still be running. {_TIME_LIMIT}"
             raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True)
         # The statement may have ended since the last observation.
         if await client.observe("shallow") is None:
             await handle.record_failed_attempt(None)
+            message = f"an earlier CREATE of {client.target} had no effect, and is sent again. {_TIME_LIMIT}"
+            raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True, suppress_event=True)
     elif clone_source(managed.spec):
         return managed
     message = f"{client.target} does not exist, so spec.cloneFrom applies"
@@ -81,9 +88,12 @@ async def reviewed(
     await _report(writer, lines)
     try:
         yield
-    except (ReconcileError, SnowflakeError):
+    except (ReconcileError, SnowflakeError) as error:
         if not handle.spec.may_own_object:
             await _report(writer, None)
+        if isinstance(error, SnowflakeError) and error.number == STATEMENT_TIMED_OUT:
+            message = f"the creation of {client.target} timed out. {_TIME_LIMIT}"
+            raise ReconcileError(Reason.RECONCILE_ERROR, message, retryable=True) from error
         raise
     if not handle.spec.may_own_object:
         await _report(writer, None)

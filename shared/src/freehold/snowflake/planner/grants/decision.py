@@ -316,9 +316,11 @@ def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof
         selection = select(replace(rule, record=record), account)
         existing = {each for each in selection.grants if each not in proven.grants and not _is_built_in(account, each)}
         existing = {each for each in existing - selection.unlisted if not _is_copy(selection, account, each)}
+        # With a proof, the rule would follow copies that left their clone before it was applied.
+        decision.before_clone = _on_swapped(selection)
         if existing and rule.adopts:
             origin = {"origin": "adopted"}
-        elif existing or decision.absent:
+        elif existing or decision.absent or decision.before_clone:
             # A container may still appear with grants, as after a rename.
             decision.conflicts = existing
             return decision
@@ -330,6 +332,16 @@ def _apply(selection: Selection, proven: _Proven, account: Account, proof: Proof
     if not decision.absent:
         _grant_missing(decision, account)
     return decision
+
+
+def _on_swapped(selection: Selection) -> set[Grant]:
+    """Return the grants of a rule on or in the objects that have taken the names of copies. They may be patterns."""
+    return {
+        Grant(each.privileges[0], each.type, (*name.parts, *each.parts[len(name.parts) :]), each.on_container)
+        for _, name in selection.trace.swapped
+        for each in selection.rule.selectors
+        if len(each.parts) >= len(name.parts) and each.matches(name.parts)
+    }
 
 
 def _is_copy(selection: Selection, account: Account, held: Held) -> bool:

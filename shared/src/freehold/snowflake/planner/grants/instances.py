@@ -17,7 +17,7 @@ from weakref import WeakKeyDictionary
 
 from freehold.base.identity import Binding, Name, parse_binding
 from freehold.claims.model import ClonePeriod
-from freehold.snowflake.kinds.grants.access_entries import Parts, Selector
+from freehold.snowflake.kinds.grants.access_entries import Parts, Selector, is_within
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant, Grantee
 from freehold.snowflake.planner.grants.listings import Instance, ListingKey, Objects, milliseconds
 from freehold.snowflake.planner.grants.rule import GrantRule
@@ -159,6 +159,7 @@ class Trace:
         left: The matches that now have other names.
         missing: The recorded objects that are not where they were, and not in another listing.
         unknown: The recorded objects that are not found, but may be in a listing that is not complete.
+        swapped: The copies in a clone whose names older objects have taken, each as the type and that name.
     """
 
     grantees: list[Grantee]
@@ -169,11 +170,12 @@ class Trace:
     left: dict[Recorded, Name] = field(default_factory=dict)
     missing: list[Recorded] = field(default_factory=list)
     unknown: list[Recorded] = field(default_factory=list)
+    swapped: set[tuple[str, Name]] = field(default_factory=set)
 
     @property
     def to_search(self) -> set[str]:
         """The types of the missing objects that may be in a container which is not listed."""
-        return {each.type for each in self.missing if each.name.parts[1:]}
+        return {each.type for each in self.missing if each.name.parts[1:]} | {each for each, _ in self.swapped}
 
 
 def trace_rule(rule: GrantRule, objects: Objects) -> Trace:
@@ -209,7 +211,43 @@ def _trace(rule: GrantRule, objects: Objects) -> Trace:
         ):
             trace.left[item] = name
             trace.departed += _moved_selectors(rule, item, name)
+    if rule.record.clones and rule.prefix and not rule.record.revoked:
+        _follow_swapped(rule, objects, trace)
     return trace
+
+
+def _follow_swapped(rule: GrantRule, objects: Objects, trace: Trace) -> None:
+    """Follow the copies that a swap has taken out of a clone, and whose time is not unique enough to be recorded."""
+    for object_type, name in _find_swapped(rule, objects):
+        trace.swapped.add((object_type, name))
+        copy = _find_copy(rule, object_type, name, objects)
+        if copy is None or copy in trace.found.values():
+            continue
+        item = Recorded(object_type, name, 0)
+        selectors = trace.selectors if is_exact(rule, item) else trace.departed
+        selectors += _moved_selectors(rule, item, copy)
+
+
+def _find_swapped(rule: GrantRule, objects: Objects) -> Iterator[tuple[str, Name]]:
+    """Yield the schemas and tables of a rule that are older than their clone, although their container is not."""
+    for object_type in ("SCHEMA", "TABLE"):
+        for name in objects.inventory.objects.get(object_type, ()):
+            item, container = Recorded(object_type, name, 0), name.parts[:-1]
+            matching = (each for each in rule.selectors if _applies_to(each, item) and each.matches(name.parts))
+            if all(each.only_later for each in matching) or not precedes_clone(rule, object_type, name, objects):
+                continue
+            if not precedes_clone(rule, CONTAINER_TYPES[len(container)], Name(container), objects):
+                yield object_type, name
+
+
+def _find_copy(rule: GrantRule, object_type: str, name: Name, objects: Objects) -> Name | None:
+    """Return the only object outside the clone that has the same own name and the time of a remaining copy, or None."""
+    clones = {_parse_key(key)[1].parts: since for key, since in (rule.record.clones or {}).items()}
+    created = (each for listing in objects.listings.values() for each in listing.created.items())
+    times = {time for each, time in created if is_within(each.parts, clones) and time >= min(clones.values())}
+    names = {each for time in times for each in objects.names_of((object_type, milliseconds(time)))}
+    copies = [each for each in names if each.parts[-1] == name.parts[-1] and not is_within(each.parts, clones)]
+    return copies[0] if len(copies) == 1 else None
 
 
 def _locate(item: Recorded, objects: Objects, trace: Trace) -> Name | None:
@@ -282,6 +320,23 @@ def format_clones(clones: Mapping[Parts, ClonePeriod], name: Parts) -> dict[str,
     return {str(Binding((types[len(each)], Name(each)))): clones[each].since for each in around} or None
 
 
+def matched_databases(rule: GrantRule, objects: Objects) -> list[Parts]:
+    """Return the listed databases that the patterns of a rule match."""
+    names = (each.parts for each in objects.inventory.objects.get("DATABASE", ()))
+    return [name for name in names if any(each.is_pattern and each.matches(name) for each in rule.selectors)]
+
+
+def update_clones(
+    rule: GrantRule, databases: Iterable[Parts], clones: Mapping[Parts, ClonePeriod]
+) -> dict[str, datetime] | None:
+    """Return the `GrantRecord.clones` for the `matched_databases`. An entry stays while its name is a match."""
+    matches = set(databases)
+    entries = {key: since for key, since in (rule.record.clones or {}).items() if _parse_key(key)[1].parts in matches}
+    for name, period in clones.items():
+        entries[str(Binding(("DATABASE", Name(name))))] = period.since
+    return entries or None
+
+
 def precedes_clone(rule: GrantRule, object_type: str, name: Name, objects: Objects) -> bool:
     """Return True for an object in a rule's clone if it, or a container of it there, is older than the clone."""
     for key, since in (rule.record.clones or {}).items():
@@ -290,8 +345,10 @@ def precedes_clone(rule: GrantRule, object_type: str, name: Name, objects: Objec
             continue
         containers = ((CONTAINER_TYPES[depth], Name(parts[:depth])) for depth in range(len(clone), len(parts)))
         times = (objects.created_on(*each) for each in (*containers, (object_type, name)))
-        if any(each and each < since for each in times):
-            return True
+        if older := next((each for each in times if each and each < since), None):
+            # A pattern of databases may have matched the source too.
+            recorded = (rule.record.created_on or {}).values()
+            return bool(rule.prefix) or all(str(milliseconds(older)) not in each for each in recorded)
     return False
 
 
@@ -333,7 +390,7 @@ def listings_to_follow(rule: GrantRule, objects: Objects) -> set[ListingKey]:
     items = (each for each in parse_record(rule.record.created_on) if awaits_undrop(rule, each))
     keys.update((each.type, each.name.parts[:-1]) for each in items)
     keys.update(("SCHEMA", each.parts) for each in rule.selectors if each.reaches_schemas)
-    if rule.record.clones:
+    if rule.record.clones and rule.prefix:
         keys.update((("DATABASE", ()), ("SCHEMA", rule.prefix[:1])))
     if not objects.listings and not rule.record.revoked:
         # No object can be found yet.

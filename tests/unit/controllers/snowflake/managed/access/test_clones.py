@@ -9,7 +9,7 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.client.client import SnowflakeClient
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import STATEMENT_TIMED_OUT, OutcomeUnknown, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.estate import crashed_estates
@@ -190,6 +190,64 @@ async def test_rule_on_a_clone_leaves_the_grants_of_a_swapped_source(
     assert {each for each in rig.grants() if " D.S." in each} == {"SELECT D.S.A", "SELECT D.S.LATER"}
 
 
+@pytest.mark.parametrize("on", [ON_TABLE, {"all": {"objectTypePlural": "TABLES", "inDatabase": "PR"}}])
+@pytest.mark.parametrize("swap", ["SCHEMA PR.S SWAP WITH D.S", "TABLE PR.S.A SWAP WITH D.S.A"])
+async def test_swapped_copy_with_a_shared_time_loses_its_grants(
+    rig: AccessEstate, swap: str, on: dict[str, Any]
+) -> None:
+    rig.run("CREATE TABLE D.S.B (N INT)", "CREATE TABLE D.P.A (N INT)")
+    await rig.create("Database", "pr", CLONE)
+    rig.run("CREATE DATABASE PR2 CLONE D", "GRANT SELECT ON TABLE PR2.S.A TO ROLE READER")
+    key = await rig.create("GrantPrivilegesToAccountRole", "g", {**GRANT, "onSchemaObject": on})
+    rig.run(f"ALTER {swap}")
+    await rig.settle()
+    await rig.remove(key)
+    assert rig.grants() == {"SELECT PR2.S.A"}
+
+
+async def test_swapped_copy_keeps_a_grant_that_a_rule_on_the_source_declares(rig: AccessEstate) -> None:
+    rig.run("CREATE TABLE D.S.B (N INT)")
+    on_source = {**GRANT, "onSchemaObject": {**ON_TABLE, "objectName": "D.S.A"}}
+    await rig.create("GrantPrivilegesToAccountRole", "source", on_source)
+    await rig.create("Database", "pr", CLONE)
+    key = await rig.create("GrantPrivilegesToAccountRole", "g", GRANT)
+    rig.run("ALTER TABLE PR.S.A SWAP WITH D.S.A")
+    assert await rig.remove(key) == []
+
+
+def on_pattern(name: str) -> dict[str, Any]:
+    return {"roleName": "READER", "objects": [{"type": "TABLE", "name": name, "privileges": ["SELECT", "DELETE"]}]}
+
+
+@pytest.mark.parametrize("swap", ["DATABASE PR SWAP WITH D", "TABLE PR.S.A SWAP WITH D.S.A"])
+async def test_database_pattern_leaves_the_swapped_source_of_a_later_clone(rig: AccessEstate, swap: str) -> None:
+    rig.run(READ[1])
+    key = await rig.create("RoleAccess", "g", on_pattern("PR*.S.*"))
+    await rig.create("Database", "pr", CLONE)
+    await rig.settle()
+    rig.run(f"ALTER {swap}")
+    assert [each for each in await rig.settle() if each.startswith("GRANT")] == []
+    await rig.remove(key)
+    assert "SELECT PR.S.A" in rig.grants()
+
+
+async def test_database_pattern_that_also_matches_the_source_follows_it(rig: AccessEstate) -> None:
+    await rig.create("Database", "pr", CLONE)
+    key = await rig.create("RoleAccess", "g", on_pattern("*.S.*"))
+    rig.run("ALTER DATABASE PR SWAP WITH D")
+    assert (await rig.settle([key]), rig.sync_error(key)) == ([], "")
+    await rig.remove(key)
+    assert rig.grants() == set()
+
+
+async def test_database_pattern_forgets_a_dropped_clone(rig: AccessEstate) -> None:
+    clone = await rig.create("Database", "pr", CLONE)
+    await rig.create("RoleAccess", "g", on_pattern("PR*.S.*"))
+    await rig.remove(clone)
+    await rig.settle()
+    assert {each.grant.clones for each in rig.claim_specs if each.grant} == {None}
+
+
 async def test_grant_is_revoked_from_a_copy_that_was_moved_out_of_its_clone(rig: AccessEstate) -> None:
     await rig.create("Database", "pr", CLONE)
     table = await rig.create("Table", "a", TABLE)
@@ -261,6 +319,22 @@ async def test_slow_clone_is_awaited_before_it_is_sent_again(
         rig.advance(minutes=minutes)
         await rig.reconcile(key)
         assert timeouts == [timedelta(minutes=8)] * count
+
+
+async def test_clone_that_times_out_reports_the_remedy_and_can_be_deleted(
+    rig: AccessEstate, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def time_out(*_: object, **_options: object) -> None:
+        raise OutcomeUnknown("timed out", number=STATEMENT_TIMED_OUT)
+
+    monkeypatch.setattr(SnowflakeClient, "execute", time_out)
+    key = rig.apply("Database", "pr", CLONE)
+    for minutes in (0, 0, 10):
+        rig.advance(minutes=minutes)
+        await rig.reconcile(key)
+        assert "clone its schemas or tables separately" in rig.sync_error(key)
+    await rig.remove(key)
+    assert (rig.keys, rig.claim_specs) == ([], [])
 
 
 async def test_plan_knows_which_objects_are_suspended_or_not_copied(rig: AccessEstate) -> None:

@@ -133,7 +133,7 @@ class BindingImporter:
         scope, reader = self.scope, self.scope.reader
         if not await self._is_selected(found.holder):
             return ImportResult()
-        parts = tuple(str(each) for each in found.values.values())
+        parts = tuple(map(_format_value, found.values.values()))
         source = f"{kind.name} {' '.join(parts)}"
         if (partial := _identifying_spec(kind, found)) is None:
             return ImportResult(skipped=(Skipped(source, f"not supported by {kind.name}", is_failure=True),))
@@ -182,6 +182,10 @@ class BindingImporter:
                     if each.name == Name(holder.parts, holder.arguments):
                         return selection.has_owner(await self.details.owner(kinds[0], holder, each.row))
         return not selection.owners
+
+
+def _format_value(value: object) -> str:
+    return f"({', '.join(map(str, value))})" if isinstance(value, list) else str(value)
 
 
 def _identifying_spec(kind: Kind, found: FoundBinding) -> SnowflakeSpec | None:

@@ -178,6 +178,13 @@ async def test_types_without_a_kind_and_hidden_objects_are_reported() -> None:
     ]
 
 
+async def test_columns_of_an_attachment_are_printed_as_in_sql() -> None:
+    add = "ALTER TABLE D.S.T ADD DATA METRIC FUNCTION SNOWFLAKE.CORE.NULL_COUNT ON (ID)"
+    result = await read(account("CREATE TABLE D.S.T (ID INT)", add), kinds=["DataMetricFunctionAttachment"])
+    (attachment,) = result.resources
+    assert " (ID)" in attachment.source
+
+
 async def test_tags_of_system_objects_are_not_read() -> None:
     rig = account("CREATE TAG D.S.T", "ALTER WAREHOUSE W SET TAG D.S.T = 'v'")
     assert list(specs(await read(rig, kinds=["TagAssociation"]))) == ["TagAssociation D.S.T.W"]

@@ -438,6 +438,7 @@ DATA_METRIC_FUNCTION_ATTACHMENT = BindingKind(
             "secondTableName",
         ),
     ),
+    recreation_cost="it loses the expectations and settings that its spec omits",
     validate=_validate,
     imports=ImportOptions(
         adjust=_imported,

@@ -82,6 +82,7 @@ class ApplicationRoleAssignmentSpec(_AssignmentSpec):
     """Grants an application role, such as SNOWFLAKE.EVENTS_VIEWER, to an account role, a user or another application.
 
     The role that Freehold acts as must own the application. For SNOWFLAKE, that is ACCOUNTADMIN.
+    `freehold verify` does not test this kind, because it needs that role or an installed application.
     """
 
     application: _Application = identifying(default=...)
@@ -108,7 +109,8 @@ class _InSchemaAssignmentSpec(_AssignmentSpec):
 class ServiceRoleAssignmentSpec(_InSchemaAssignmentSpec):
     """Grants a service role, which allows the use of endpoints. Every service has the role ALL_ENDPOINTS_USAGE.
 
-    The grantee also needs USAGE on the database and the schema.
+    The grantee also needs USAGE on the database and the schema. `freehold verify` does not test this kind, because a
+    service uses credits.
     """
 
     service: _Service | None = qualified_name(split_in_schema)

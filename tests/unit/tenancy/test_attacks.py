@@ -284,3 +284,25 @@ async def test_consent_to_attach_a_policy_is_no_consent_to_delete_rows(account: 
     denial = await account.denial(sales("StorageLifecyclePolicyApplication"), spec)
     assert denial.startswith("NotAllowedByOwner: spec.tableName")
     assert "grantOn" in denial
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("kept", "fields"), [("attachTo", {}), ("grantOn", {"paused": True})])
+async def test_lifecycle_policy_is_detached_after_consent_is_withdrawn(
+    account: SharedAccount, kept: str, fields: dict[str, bool]
+) -> None:
+    account.allow(allowedOperations=["ForceDestroy"])
+    account.sql("CREATE WAREHOUSE W", "R")
+    account.warehouse = "W"
+    account.sql("CREATE STORAGE LIFECYCLE POLICY SALES.RAW.P AS (A DATE) RETURNS BOOLEAN -> TRUE", "R")
+    table = {**RAW, "name": "LEDGER", "columns": [{"name": "A", "type": "DATE"}]}
+    rule = {"namespaces": ["sales"], "verbs": ["attachTo", "grantOn"]}
+    owner = await account.create(finance("Table"), {**table, "access": [rule]})
+    spec = {"policyName": "SALES.RAW.P", "tableName": "SALES.RAW.LEDGER", "columns": ["A"]}
+    key = await account.create(sales("StorageLifecyclePolicyApplication"), spec)
+    assert await account.reconcile(account.put(key, {**spec, **fields})) == []
+    await account.create(owner, {**table, "access": [{**rule, "verbs": [kept]}]})
+    assert await account.reconcile(key, key) == ['ALTER TABLE "SALES"."RAW"."LEDGER" DROP STORAGE LIFECYCLE POLICY']
+    assert account.sync_error(key).startswith("NotAllowedByOwner")
+    await account.create(owner, {**table, "access": [rule]})
+    await account.create(key, spec)

@@ -764,7 +764,7 @@ class ClaimSpec(Model):
     access: AccessRules | None = None
     """Copy of the holder's spec.access. It stays in effect while the claim is Released."""
     consents: tuple[OwnerConsent, ...] | None = None
-    """Consents of other namespaces on which a grant or credential depends. Written before it is made."""
+    """Consents of other namespaces on which a grant or another binding depends. Written before it is made."""
     released: Released | None = None
     """Set while the claim is in phase Released. A resource of the same kind and namespace can bind to it."""
     withdrawn_at: datetime | None = None

@@ -9,7 +9,7 @@ import re
 from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Literal
 
 from freehold.api.reasons import Reason
@@ -17,11 +17,13 @@ from freehold.audit.write_tag import WriteCause, WriteTag
 from freehold.base import context
 from freehold.base.clock import monotonic
 from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Identity
 from freehold.base.sql import Sql
 from freehold.claims.model import ClaimSpec, CreateAttempt, ObjectProof
 from freehold.snowflake.client.effects import Effect
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, LoginFailed, SnowflakeError, before_write
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Depth, Observation, Row
@@ -335,6 +337,17 @@ class _InFlightState:
     epoch: int | None
     first_seen: dict[StatementId, float] = field(default_factory=dict)
     create_allowed: bool = False
+
+
+async def read_created_on(client: ExternalClient, identity: Identity) -> datetime | None:
+    """Return the time of an object of any type in its class, or None if it is not visible."""
+    kinds = {each.object_type: each for each in KINDS.values() if each.object_class == identity.namespace_class}
+    # The usual types have the shortest names: TABLE and VIEW.
+    for kind in sorted(kinds.values(), key=lambda each: len(each.object_type)):
+        observer = replace(client, kind=kind, target=kind.target_for(identity.name), details=frozenset(), spec=None)
+        if isinstance(observed := await observer.observe_ignoring_parent(), Observation):
+            return observed.created_on if observed.has_created_on else None
+    return None
 
 
 class InFlightStatements:

@@ -58,6 +58,7 @@ from freehold_controllers.snowflake.managed.claims import (
 )
 from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, as_holder, recording_reads
+from freehold_controllers.snowflake.managed.credentials.disabling import disable_login
 from freehold_controllers.snowflake.managed.credentials.handler import CredentialHandler
 from freehold_controllers.snowflake.managed.errors import explain_error, merge_failures, message_for, try_all
 from freehold_controllers.snowflake.managed.grants.handler import GrantHandler
@@ -103,12 +104,17 @@ async def reconcile(ctx: ReconcileContext, handler: Handler[Any]) -> None:
     Raises:
         ReconcileError: The reconcile is blocked. Snowflake, configuration and API server errors pass through.
     """
-    # 1. Connect before resolving names, because an identity includes the verified account. Steps 1 and 2 only read, so
-    # a crash leaves nothing behind.
+    # 1. Connect before resolving names, because an identity includes the verified account. A crash in step 1 or 2
+    # leaves nothing behind.
     managed, login = await _connect(ctx)
 
-    # 2. Prepare before claiming, so that a waiting resource does not block others.
-    resource = await _prepare(ctx, managed, login)
+    # 2. Prepare before claiming, so that a waiting resource does not block others. Disabling a login cannot wait.
+    try:
+        resource = await _prepare(ctx, managed, login)
+    except ReconcileError as error:
+        if error.reason is Reason.DEPENDENCY_NOT_READY:
+            await disable_login(ctx, managed)
+        raise
 
     # 3. Claim before any write statement, so that two resources never change the same object. After a crash, the next
     # reconcile finds the claims, and the finalizer guarantees that deletion releases them.

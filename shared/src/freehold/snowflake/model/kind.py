@@ -33,6 +33,7 @@ from freehold.api.resource import (
     Rule,
     plural,
 )
+from freehold.api.text import Verb
 from freehold.base import sql
 from freehold.base.identifiers import InvalidName, quote, validate_name
 from freehold.base.identity import Binding, Identity, Name
@@ -203,6 +204,7 @@ class Kind(ABC):
     suspension: Suspension | None = field(default=None, init=False)
     failover: Failover | None = field(default=None, init=False)
     credential: Credential[Any] | None = field(default=None, init=False)
+    revocable_verbs: tuple[Verb, ...] = field(default=(), init=False)
     transfer: Transfer[Any] | None = field(default=None, init=False)
     inherited_from_account: str = field(default="", init=False)
 
@@ -844,6 +846,7 @@ class BindingKind(_KindWithBindings[S]):
         credential: Set if the binding is a login of a user.
         inherited_from_account: Set if every database inherits a binding on the account, so that a tenant needs
             permission for all of them. It describes that binding in messages, such as "a tag on the account".
+        revocable_verbs: The binding is removed if the owner of the object that it is on withdraws one of these.
         status, recreation_cost: See `ObjectKind`.
     """
 
@@ -852,6 +855,7 @@ class BindingKind(_KindWithBindings[S]):
     create: CreateOptions[S] = field(default_factory=CreateOptions)
     credential: Credential[S] | None = None
     inherited_from_account: str = ""
+    revocable_verbs: tuple[Verb, ...] = ()
     status: StatusOptions = field(default_factory=StatusOptions)
     recreation_cost: str = ""
 

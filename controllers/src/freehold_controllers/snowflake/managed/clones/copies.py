@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime
 
 from freehold.api.reasons import Reason
 from freehold.base.identity import Identity, Name
@@ -16,13 +15,12 @@ from freehold.claims.model import CLAIM, ClaimSpec, ClonePeriod
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import query_names
-from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.spec import ClonableSpec
 from freehold.snowflake.registry.markers import bound_objects
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
-from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.external import ExternalClient, read_created_on
 
 _CLONABLE = [(each.object_class, each.scope.value) for each in KINDS.values() if issubclass(each.spec, ClonableSpec)]
 
@@ -74,7 +72,7 @@ async def with_clones(
         return client, ()
     if bound:
         # An attachment came with a clone only if its object did.
-        created_on = await _read_created_on(client, bound[-1])
+        created_on = await read_created_on(client, bound[-1])
         return client, tuple(each for each in periods if each.includes(created_on))
     return replace(client, details=client.details | query_names(client.kind.adoption.queries)), periods
 
@@ -94,19 +92,8 @@ async def is_on_older_object(client: ExternalClient, claim: ClaimSpec) -> bool:
     proof = claim.attachment.proof if claim.attachment else None
     if proof is None or proof.cloned is None:
         return False
-    created_on = await _read_created_on(client, bound_objects(claim.identity.identity)[-1])
-    return isinstance(created_on, datetime) and created_on < proof.cloned.since
-
-
-async def _read_created_on(client: ExternalClient, identity: Identity) -> object:
-    """Return the time of an object of any type in its class, or None if it is not visible."""
-    kinds = {each.object_type: each for each in KINDS.values() if each.object_class == identity.namespace_class}
-    # The usual types have the shortest names: TABLE and VIEW.
-    for kind in sorted(kinds.values(), key=lambda each: len(each.object_type)):
-        observer = replace(client, kind=kind, target=kind.target_for(identity.name), details=frozenset(), spec=None)
-        if isinstance(observed := await observer.observe_ignoring_parent(), Observation):
-            return observed.row.get("created_on")
-    return None
+    created_on = await read_created_on(client, bound_objects(claim.identity.identity)[-1])
+    return created_on is not None and created_on < proof.cloned.since
 
 
 def is_clone_deleted(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> bool:

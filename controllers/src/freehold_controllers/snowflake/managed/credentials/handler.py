@@ -18,13 +18,12 @@ from typing import Any
 from freehold.api.reasons import Blocked, Reason
 from freehold.audit.write_tag import WriteCause
 from freehold.base.identifiers import quote
-from freehold.base.identity import Identity, Name
+from freehold.base.identity import Identity
 from freehold.claims.model import AttachmentRecord, ClaimSpec, PendingValue
 from freehold.claims.renames import NameChange
 from freehold.kube.errors import ApiError
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.model.capabilities import Credential, CredentialState
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, Row
@@ -33,7 +32,7 @@ from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer.lockout import account_logins
 from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.planner.decide import disabling_fields
-from freehold.snowflake.planner.grants.listings import Listing, milliseconds
+from freehold.snowflake.planner.grants.listings import milliseconds
 from freehold.snowflake.planner.state import (
     Absence,
     ObservedState,
@@ -51,12 +50,10 @@ from freehold_controllers.snowflake.managed.context import Dependencies, Managed
 from freehold_controllers.snowflake.managed.create import record_ownership
 from freehold_controllers.snowflake.managed.credentials.secret import CredentialSecret, ValueRecord
 from freehold_controllers.snowflake.managed.errors import blocked_by_error
-from freehold_controllers.snowflake.managed.external import ExternalClient
-from freehold_controllers.snowflake.managed.handlers import consent
+from freehold_controllers.snowflake.managed.external import ExternalClient, read_created_on
 from freehold_controllers.snowflake.managed.handlers.held_object import HeldObject
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.objects import ObjectHandler
-from freehold_controllers.snowflake.managed.handlers.removal import RemovedClaim
 from freehold_controllers.snowflake.managed.handlers.removed_object import RemovedObject
 from freehold_controllers.snowflake.managed.status import ObjectResult
 
@@ -78,16 +75,11 @@ def _secrets(deps: Dependencies, managed: ManagedResource, claim: ClaimSpec) -> 
     return [CredentialSecret(deps, managed, claim.identity.identity, key, each) for each in names]
 
 
-async def _list_users(client: ExternalClient) -> Listing:
-    key = "USER", ()
-    return (await ObjectListings().read(client, [key], math.inf, required=()))[key]
-
-
 def _user_of(claim: ClaimSpec) -> Identity:
     return claim.identity.identity.named_objects[-1]
 
 
-async def _remove_rotated(client: ExternalClient, missing: ClaimSpec | None = None) -> None:
+async def remove_rotated(client: ExternalClient, missing: ClaimSpec | None = None) -> None:
     """End the overlap of all earlier values.
 
     Also remove the credential of the claim `missing` if it or its user was renamed. Both keep their `created_on`.
@@ -112,7 +104,9 @@ async def _find_under_renamed_user(client: ExternalClient, claim: ClaimSpec) -> 
     """Return the credential with the new name of its user, if exactly one other user has the recorded time."""
     if claim.attachment is None or claim.attachment.user_created_on is None:
         return []
-    user, names = _user_of(claim), (await _list_users(client)).by_time.get(claim.attachment.user_created_on, ())
+    key = "USER", ()
+    users = (await ObjectListings().read(client, [key], math.inf, required=()))[key]
+    user, names = _user_of(claim), users.by_time.get(claim.attachment.user_created_on, ())
     if len(names) != 1 or names[0] == user.name:
         return []
     renamed = NameChange(user, replace(user, name=names[0])).apply(claim.identity.identity)
@@ -137,7 +131,6 @@ class HeldCredential(HeldObject):
 
     async def apply(self) -> ObjectResult | None:
         self._check_user()
-        await consent.record(self.ctx, self.handle)
         return await super().apply()
 
     def _check_user(self) -> None:
@@ -242,7 +235,7 @@ class HeldCredential(HeldObject):
 
     async def _record_pending(self, pending: PendingValue) -> None:
         """Record that a value is about to be issued, and to which user."""
-        time = (await _list_users(self.client)).created.get(Name(_user_of(self.handle.spec).parts))
+        time = await read_created_on(self.client, _user_of(self.handle.spec))
         await self.handle.update_record(
             AttachmentRecord, pending_value=pending, user_created_on=milliseconds(time) if time else None
         )
@@ -330,7 +323,7 @@ class HeldCredential(HeldObject):
     async def _remove_rotated(self, missing: ClaimSpec | None = None) -> None:
         # A dry run would list them again.
         if not (self._is_dry_run and self._has_removed_rotated):
-            await _remove_rotated(self.client, missing)
+            await remove_rotated(self.client, missing)
         self._has_removed_rotated = True
 
     async def _remove(self, observed: Observation, diffs: tuple[FieldDiff, ...] = ()) -> ObservedState:
@@ -344,7 +337,7 @@ class RemovedCredential(RemovedObject):
     async def remove(self, client: ExternalClient) -> Release | Blocked:
         removed, claim = self.removed, self.removed.handle.spec
         if claim.ownership and await self.observe(client) is Absence.PROVED:
-            await _remove_rotated(client, claim)
+            await remove_rotated(client, claim)
         result = await super().remove(client)
         if isinstance(result, Blocked) or result.retained:
             return result
@@ -357,13 +350,8 @@ class RemovedCredential(RemovedObject):
         self, client: ExternalClient, inputs: ReconcileInput, observed: Observation
     ) -> Observation | Absence | Release | Blocked:
         # Afterwards, Snowflake may no longer show which credential they belong to.
-        await _remove_rotated(client)
+        await remove_rotated(client)
         return await super()._drop(client, inputs, observed)
-
-
-async def _revoke(withdrawn: Sequence[tuple[RemovedClaim, tuple[Parts, ...]]]) -> None:
-    for removed, _ in withdrawn:
-        await RemovedCredential(removed).apply()
 
 
 class CredentialHandler(ObjectHandler):
@@ -371,7 +359,3 @@ class CredentialHandler(ObjectHandler):
 
     held_operation = HeldCredential
     removal_operation = RemovedCredential
-
-    async def enforce_consent(self) -> None:
-        """Remove the credential if the owner of its user has withdrawn its consent."""
-        await consent.enforce(self.ctx, _revoke)

@@ -1,4 +1,4 @@
-"""The revocation of grants and credentials whose owner has withdrawn its consent.
+"""The revocation of grants and revocable bindings whose owner has withdrawn its consent.
 
 It precedes each reconcile and works from the claims, so that nothing in the spec of the resource can prevent it.
 """
@@ -128,10 +128,11 @@ async def _find_refused(deps: Dependencies, resource: Object) -> list[_Refused]:
 
 
 def _named_actions(claim: ClaimSpec) -> Iterable[TouchedObject]:
-    if KINDS[claim.holder.kind].credential is None:
+    verbs = KINDS[claim.holder.kind].revocable_verbs
+    if not verbs:
         return named_actions(rule_of(claim))
-    users = (each for each in claim.identity.identity.named_objects if each.namespace_class == "USER")
-    return [TouchedObject("USER", each.parts, "grantOn", "") for each in users]
+    bound = claim.identity.identity.named_objects[-1]
+    return [TouchedObject(bound.namespace_class, bound.parts, verb, "") for verb in verbs]
 
 
 async def record(ctx: ReconcileContext, handle: ClaimHandle) -> None:

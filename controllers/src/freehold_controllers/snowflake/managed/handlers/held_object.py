@@ -72,6 +72,7 @@ from freehold_controllers.snowflake.managed.create import (
     with_taken_name,
 )
 from freehold_controllers.snowflake.managed.external import ExternalClient
+from freehold_controllers.snowflake.managed.handlers import consent
 from freehold_controllers.snowflake.managed.handlers.health import check_stopped, sources_fingerprint
 from freehold_controllers.snowflake.managed.handlers.interface import Held, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.replacement import replace_object
@@ -102,6 +103,8 @@ class HeldObject:
     async def apply(self) -> ObjectResult | None:
         """Bring the object in line with the spec. Raise `ReconcileError` if that is blocked."""
         deps, managed, client, handle = self.ctx.deps, self.managed, self.client, self.handle
+        if managed.kind.revocable_verbs:
+            await consent.record(self.ctx, handle)
         await handle.record_restore(managed.kind.alter.one_time_entries(managed.spec))
         inputs, tracked = await self.read_inputs()
         if tracked != self.ctx.writer.tracked:
@@ -267,19 +270,7 @@ class HeldObject:
             raise
 
     async def _disable(self, inputs: ReconcileInput, state: ObservedState | None) -> None:
-        """Send the statements that only disable or suspend the object. A refusal of them is not reported."""
-        change = await _decide_disabling(inputs, state)
-        if change is None or not isinstance(state, Observation):
-            return
-        await self.ctx.writer.track_only(change)
-        try:
-            await update(self.ctx.deps, self.managed, self.client, self.handle, state, change)
-        except (ReconcileError, SnowflakeError) as error:
-            if not _is_refusal(error):
-                raise
-            _log.warning("cannot disable or suspend %s while another change is blocked: %s", self.client.target, error)
-        else:
-            self.ctx.writer.report_update(change)
+        await send_disabling(self.ctx, self.managed, self.client, self.handle, inputs, state)
 
     @asynccontextmanager
     async def _using_token_first(self, inputs: ReconcileInput, change: Update) -> AsyncIterator[None]:
@@ -345,6 +336,29 @@ class HeldObject:
         if fingerprint is None or self._sources_hash is None:
             return ObjectResult(client.target, result, observed, None, stopped)
         return ObjectResult(client.target, result, observed, fingerprint + self._sources_hash, stopped)
+
+
+async def send_disabling(
+    ctx: ReconcileContext,
+    managed: ManagedResource,
+    client: ExternalClient,
+    handle: ClaimHandle,
+    inputs: ReconcileInput,
+    state: ObservedState | None,
+) -> None:
+    """Send the statements that only disable or suspend the object. A refusal of them is not reported."""
+    change = await _decide_disabling(inputs, state)
+    if change is None or not isinstance(state, Observation):
+        return
+    await ctx.writer.track_only(change)
+    try:
+        await update(ctx.deps, managed, client, handle, state, change)
+    except (ReconcileError, SnowflakeError) as error:
+        if not _is_refusal(error):
+            raise
+        _log.warning("cannot disable or suspend %s while another change is blocked: %s", client.target, error)
+    else:
+        ctx.writer.report_update(change)
 
 
 async def observe_only(ctx: ReconcileContext, resource: PreparedResource, name: Name | Binding) -> ObjectResult | None:

@@ -15,12 +15,15 @@ from freehold.base.large_inputs import without_blocking
 from freehold.catalog import column_renames
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.kube.objects import Key
+from freehold.snowflake.kinds.grants.access_entries import Parts
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.planner import hashes
 from freehold_controllers.snowflake.managed import adoption
 from freehold_controllers.snowflake.managed.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.errors import run_all
+from freehold_controllers.snowflake.managed.handlers import consent
 from freehold_controllers.snowflake.managed.handlers.health import read_states, row_fingerprint, sources_fingerprint
 from freehold_controllers.snowflake.managed.handlers.held_object import HeldObject, observe_only
 from freehold_controllers.snowflake.managed.handlers.interface import Held, PlanResult, ReconcileContext, ScopeReads
@@ -96,7 +99,13 @@ class ObjectHandler:
         self.ctx = ctx
 
     async def enforce_consent(self) -> None:
-        """Do nothing. An object may hold data, and an attachment may protect some."""
+        """Remove only a binding with `revocable_verbs`. An object may hold data, and an attachment may protect some."""
+        if KINDS[self.ctx.writer.resource.kind].revocable_verbs:
+            await consent.enforce(self.ctx, self._remove_refused)
+
+    async def _remove_refused(self, withdrawn: Sequence[tuple[RemovedClaim, tuple[Parts, ...]]]) -> None:
+        for removed, _ in withdrawn:
+            await self.removal_operation(removed).apply()
 
     async def claim(self, resource: PreparedResource, identities: Sequence[Identity]) -> HeldClaims:
         """Also move the claim to a new name in the spec, which renames the object."""

@@ -202,7 +202,10 @@ def declare(
     protects: bool = True,
     rules: tuple[Rule, ...] = RULES,
 ) -> BindingKind[S]:
-    """Declare the kind that attaches a type of policy. A policy that `protects` stays attached by default."""
+    """Declare the kind that attaches a type of policy.
+
+    A policy that `protects` stays attached by default, and after the owner of the table has withdrawn its consent.
+    """
     return BindingKind(
         spec=spec,
         domain=Domain.SCHEMA,
@@ -210,6 +213,7 @@ def declare(
         health=Health.unchecked("It stays in effect until a statement removes it, which is drift."),
         short_names=short_names,
         orphan_by_default=protects,
+        revocable_verbs=() if protects else ("attachTo", "grantOn"),
         bindings=partial(resolve_bindings, policy_type.sql_type),
         statements=statements,
         privileges={f"APPLY {policy_type.sql_type}": ""},

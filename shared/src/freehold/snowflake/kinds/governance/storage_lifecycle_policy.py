@@ -152,7 +152,7 @@ STORAGE_LIFECYCLE_POLICY_APPLICATION = _applications.declare(
         value_fields=("policyName", "columns"),
         names_columns=True,
     ),
-    # Rows must not be deleted after the resource that asked for it is gone.
+    # Rows must not be deleted after the resource that asked for it, or the consent to it, is gone.
     protects=False,
     rules=(exactly_one("policyName", "policyRef"), exactly_one("tableName", "tableRef"), _applications.TABLE_REF_RULE),
 )

@@ -215,6 +215,7 @@ PROGRAMMATIC_ACCESS_TOKEN = BindingKind(
     create=CreateOptions(initial_values={"disabled": False}),
     status=StatusOptions(volatile={_BYPASS.lower()}),
     recreation_cost="its value stops working at once",
+    revocable_verbs=("grantOn",),
     credential=Credential(
         column="token_secret",
         key="token",

@@ -349,6 +349,48 @@ async def test_only_a_token_that_the_spec_disabled_is_enabled_again() -> None:
     assert "has leaked" in str(rig.stored(KEY)["status"]["conditions"])
 
 
+@pytest.mark.parametrize("policy", ["correct", "detect-only"])
+async def test_disabling_a_token_does_not_wait_for_a_reference(policy: str) -> None:
+    rig = await rotated()
+    rig.edit(KEY, roleRestriction=None, roleRestrictionRef={"name": "gone"}, managementPolicies={"driftPolicy": policy})
+    assert await rig.reconcile(KEY) == []
+    await rig.reconcile(rig.edit(KEY, disabled=True))
+    rig.assert_working()
+    assert await rig.reconcile(KEY) == []
+    assert rig.sync_error(KEY).startswith("DependencyNotReady")
+    await rig.reconcile(rig.edit(KEY, roleRestriction="WIDE", roleRestrictionRef=None, disabled=False))
+    rig.assert_working(rig.value)
+
+
+@pytest.mark.parametrize("replaced", [False, True])
+async def test_disabling_an_owned_user_does_not_wait_for_a_secret(replaced: bool) -> None:
+    rig = TokenEstate()
+    await rig.reconcile(key := rig.apply("User", "u", {"name": "U", "type": "PERSON", "comment": "a"}))
+    if replaced:
+        rig.sql("CREATE OR REPLACE USER U", "R")
+    rig.edit(key, disabled=True, comment="b", password={"name": "gone", "key": "password"})
+    assert await rig.reconcile(key, key) == ([] if replaced else ['ALTER USER "U" SET DISABLED = TRUE'])
+
+
+@pytest.mark.parametrize("allowed", [False, True])
+async def test_missing_reference_does_not_bypass_the_lists_for_disabling(allowed: bool) -> None:
+    account = SharedAccount()
+    account.allow(**ALLOW_EVERYTHING)
+    key = await account.create(sales("User"), {"name": "APP"})
+    if not allowed:
+        account.allow()
+    spec = {"name": "APP", "disabled": True, "defaultRoleRef": {"name": "gone"}}
+    assert bool(await account.reconcile(account.put(key, spec))) == allowed, account.sync_error(key)
+
+
+async def test_only_the_search_for_a_renamed_user_lists_all_users() -> None:
+    rig = await issued()
+    rig.sql("ALTER USER APP REMOVE PAT T", "R")
+    rig.queries.clear()
+    await rig.reconcile(KEY)
+    assert len([each for each in rig.queries if " USERS" in each and "LIKE" not in each]) == 1
+
+
 async def test_new_lifetime_needs_a_confirmation_and_does_not_stop_the_rotation() -> None:
     rig = await issued(days=11, daysToExpiry=15)
     assert await rig.reconcile(rig.edit(KEY, daysToExpiry=5)) == [f"{ROTATE}24"]

@@ -1,0 +1,53 @@
+"""Disabling of a user or credential whose spec cannot be resolved. The object is found through its claim."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from freehold.claims.model import Claim
+from freehold.snowflake.model.observation import Observation
+from freehold.snowflake.planner import hashes
+from freehold.snowflake.planner.decide import disabling_fields
+from freehold.snowflake.planner.diff import with_spec_changes
+from freehold.snowflake.planner.state import ReconcileInput, matches_ownership
+from freehold.snowflake.tenancy.request import AccessRequest
+from freehold_controllers.common.claim_handle import ClaimHandle
+from freehold_controllers.snowflake.managed import prepare
+from freehold_controllers.snowflake.managed.context import ManagedResource
+from freehold_controllers.snowflake.managed.credentials.handler import remove_rotated
+from freehold_controllers.snowflake.managed.handlers.held_object import send_disabling
+from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
+from freehold_controllers.snowflake.managed.handlers.removal import client_for_claim
+
+
+async def disable_login(ctx: ReconcileContext, managed: ManagedResource) -> None:
+    """Disable an owned user or credential if the spec asks for that. Raise `ReconcileError` if it is not allowed."""
+    kind, spec = managed.kind, managed.spec
+    if not (kind.is_user or kind.credential) or spec.management_policies.observe_only:
+        return
+    if not (names := disabling_fields(kind, spec)):
+        return
+    # Any other field may need a reference or a Secret.
+    kept = {"name", *names, *kind.deletion_spec.model_fields}
+    reduced = kind.spec.model_construct(**{name: value for name, value in spec if name in kept})
+    for claim in await ctx.deps.store.list_by_holder(managed.holder):
+        if claim.spec.held and claim.spec.ownership:
+            await _disable(ctx, replace(managed, spec=reduced), claim)
+
+
+async def _disable(ctx: ReconcileContext, managed: ManagedResource, claim: Claim) -> None:
+    deps, kind, spec = ctx.deps, managed.kind, managed.spec
+    # A missing reference ends the checks of the allow-lists early.
+    request = AccessRequest(kind, managed.key.namespace, (claim.spec.identity.identity.name,), spec.use_role)
+    await prepare.check_permission(deps, managed.key, spec, request)
+    client = await client_for_claim(deps, managed, claim.spec)
+    observed = await client.observe_ignoring_parent()
+    if not isinstance(observed, Observation) or not observed.has_created_on:
+        return
+    if not matches_ownership(claim.spec.ownership, kind, observed):
+        return
+    inputs = ReconcileInput(kind, spec, client.target, claim.spec, client.role)
+    inputs = with_spec_changes(inputs, ctx.writer.tracked, hashes.field_hashes(kind, spec))
+    await send_disabling(ctx, managed, client, ClaimHandle(deps.store, claim), inputs, observed)
+    if kind.credential:
+        await remove_rotated(client)

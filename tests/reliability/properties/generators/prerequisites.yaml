@@ -637,6 +637,7 @@ unobserved:
 # Statements that an administrator runs if a condition contains the given text.
 remedies:
   Role 'ANALYST' is not granted to user 'TOKEN_USER': GRANT ROLE ANALYST TO USER TOKEN_USER
+  Role 'ANALYST' is not granted to user 'LOADER': GRANT ROLE ANALYST TO USER LOADER
   RUN_AS_ROLE: GRANT ROLE ANALYST TO ROLE R
   cannot be added until the share has a database: GRANT USAGE ON DATABASE SALES TO SHARE {name}
 

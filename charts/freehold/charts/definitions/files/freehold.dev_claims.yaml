@@ -852,7 +852,8 @@ spec:
                   - depth
                   type: object
                 type: array
-                description: Consents of other namespaces on which a grant or credential depends. Written before it is made.
+                description: Consents of other namespaces on which a grant or another binding depends. Written before it is
+                  made.
               released:
                 description: Set while the claim is in phase Released. A resource of the same kind and namespace can bind
                   to it.

@@ -52,7 +52,9 @@ spec:
         description: 'Grants an application role, such as SNOWFLAKE.EVENTS_VIEWER, to an account role, a user or another application.
 
 
-          The role that Freehold acts as must own the application. For SNOWFLAKE, that is ACCOUNTADMIN.'
+          The role that Freehold acts as must own the application. For SNOWFLAKE, that is ACCOUNTADMIN.
+
+          `freehold verify` does not test this kind, because it needs that role or an installed application.'
         required:
         - spec
         properties:
@@ -64,7 +66,8 @@ spec:
             type: object
           spec:
             description: Grants an application role, such as SNOWFLAKE.EVENTS_VIEWER, to an account role, a user or another
-              application. The role that Freehold acts as must own the application. For SNOWFLAKE, that is ACCOUNTADMIN.
+              application. The role that Freehold acts as must own the application. For SNOWFLAKE, that is ACCOUNTADMIN. `freehold
+              verify` does not test this kind, because it needs that role or an installed application.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials. Defaults to the one in the annotation

@@ -52,7 +52,10 @@ spec:
         description: 'Grants a service role, which allows the use of endpoints. Every service has the role ALL_ENDPOINTS_USAGE.
 
 
-          The grantee also needs USAGE on the database and the schema.'
+          The grantee also needs USAGE on the database and the schema. `freehold verify` does not test this kind, because
+          a
+
+          service uses credits.'
         required:
         - spec
         properties:
@@ -64,7 +67,8 @@ spec:
             type: object
           spec:
             description: Grants a service role, which allows the use of endpoints. Every service has the role ALL_ENDPOINTS_USAGE.
-              The grantee also needs USAGE on the database and the schema.
+              The grantee also needs USAGE on the database and the schema. `freehold verify` does not test this kind, because
+              a service uses credits.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials. Defaults to the one in the annotation

@@ -16,12 +16,12 @@ from freehold.snowflake.model.property import Change, ClausePosition, SpecField,
 from freehold.snowflake.model.references import (
     find_references,
     find_secret_references,
+    run_resolver,
     with_resolved_names,
     with_secret_values,
 )
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.sql.datatypes import signature
-from freehold_cli.verify.samples import run_resolver
 from tests.harness.paths import SAMPLES
 
 PLATFORM_NAMESPACE = "platform"
@@ -198,7 +198,7 @@ def sample_target(kind: Kind, parts: tuple[str, ...]) -> Target:
 def _parts(kind: Kind) -> tuple[str, ...]:
     """Return the name parts of the sample's object, outermost first."""
     resolver = kind.resolve_name_parts(kind.spec.model_validate(load_sample(kind.name)["spec"]), "", KINDS)
-    return run_resolver(resolver, lambda ref: load_sample(ref.kind)["spec"])
+    return run_resolver(resolver, lambda ref: KINDS[ref.kind].spec.model_validate(load_sample(ref.kind)["spec"]))
 
 
 def create_statement(kind: Kind, parts: tuple[str, ...]) -> str:

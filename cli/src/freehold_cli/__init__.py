@@ -1,1 +1,1 @@
-"""The `freehold` command. It formats results and has no rules of its own."""
+"""The `freehold` command."""

@@ -36,7 +36,7 @@ class ImportedResource:
         name: The exact name parts of the object. For a binding or a RoleAccess, the parts that the resource name is
             made from. Resources may share them, as overloaded functions do.
         spec: The spec in camelCase. It names other objects by plain name, and has no policies and no providerRef.
-            `render` adds a Secret reference for each secret that is required and missing, or is an empty map.
+            `render_folder` adds a Secret reference for each secret that is required and missing, or is an empty map.
         notes: Sentences that are written as comments above the resource.
         group: The file. If it is empty, the file is derived from the kind and the name.
         source: The origin of the resource in messages, such as a Terraform address. Defaults to the kind and the name.

@@ -8,10 +8,9 @@ import typer
 
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli import console
-from freehold_cli.importers.result import ImportResult
 from freehold_cli.importers.selection import InvalidSelection, Selection
 from freehold_cli.importing import account
-from freehold_cli.importing.output import Installation, Output
+from freehold_cli.importing.output import Output
 from freehold_cli.importing.unmanaged import report_unmanaged
 from freehold_cli.login.run import run_with_login
 from freehold_cli.login.session import Login
@@ -22,10 +21,7 @@ def import_from_account(selected: SelectionOptions, login_options: LoginOptions,
     """Read the selected part of the account and write its manifests."""
     selection = _parse_selection(selected)
     output = Output(options)
-
-    async def read(login: Login) -> tuple[ImportResult, Installation]:
-        return await account.import_account(login, selection)
-
+    read = partial(account.import_account, selection=selection)
     found = run_with_login(read, login_options, provider_config=options.provider_config, namespace=options.namespace)
     output.finish(*found)
 

@@ -1,4 +1,4 @@
-"""Steps that the Snowflake and PostgreSQL plans share. An offline plan uses them, so they load no client."""
+"""Checks of single manifests, and the values of their Secrets. An offline plan uses them, so they load no client."""
 
 from __future__ import annotations
 
@@ -11,16 +11,13 @@ from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
 from freehold.catalog.crd_rules import check_fields, check_metadata
-from freehold.catalog.registry import DECLARED_KINDS
-from freehold.claims.store import ClaimStore
 from freehold.kube.errors import Forbidden
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
-from freehold_cli.explanation import CheckResult, explain_change
 from freehold_cli.locations import locate_errors
 from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, crd_errors, manifest_key, string_map_errors
-from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
+from freehold_cli.plan.output import PlanAction, PlanEntry
 
 _BUILT_IN_FIELDS = {
     NAMESPACES.kind: ("apiVersion", "kind", "metadata", "spec", "status"),
@@ -30,15 +27,6 @@ _BUILT_IN_FIELDS = {
 UNPREDICTABLE = "the effect of this kind cannot be planned; review its spec"
 
 _NEW_UID = "new"
-
-
-def overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> ResourceGetter:
-    """Wrap `get` so that the manifests take precedence over stored resources."""
-
-    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
-        return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
-
-    return get_overlaid
 
 
 def overlay_secrets(get: ResourceGetter, manifests: Mapping[Key, Mapping[str, Any]]) -> ResourceGetter:
@@ -104,37 +92,6 @@ def plan_unread_kind(manifest: Mapping[str, Any], stored: Object | None) -> Plan
         manifest={"spec": manifest["spec"]},
         runs_script=key.kind == SQL_STATEMENT.name,
     )
-
-
-def plan_spec_change(resource: Object, stored: Object | None) -> PlanEntry:
-    """Return the entry of a valid resource that has no object, such as a ProviderConfig. It shows what changes."""
-    if stored is None:
-        return PlanEntry(resource.key, "", PlanAction.CREATE, manifest={"spec": resource.spec})
-    model = RESOURCES_BY_KIND[resource.kind].spec
-    before, after = stored.spec, resource.spec
-    # The stored spec has the defaults of its CRD.
-    with suppress(ValidationError):
-        before, after = (model.model_validate(each).model_dump(by_alias=True) for each in (before, after))
-    differences = tuple(
-        ObjectFieldDiff(f"spec.{name}", stored.spec.get(name), resource.spec.get(name))
-        for name in sorted({*before, *after})
-        if before.get(name) != after.get(name)
-    )
-    return PlanEntry(resource.key, "", PlanAction.ALTER if differences else PlanAction.NONE, differences)
-
-
-async def check_admission(
-    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
-) -> PlanEntry | None:
-    """Return the only entry of a resource that is denied or not reconciled, or None. Add warnings to `notes`."""
-    rows = await explain_change(store, DECLARED_KINDS[resource.kind], resource, stored, ())
-    notes += [
-        each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls
-    ]
-    denials = [each.message for each in rows if each.verdict is CheckResult.DENIED]
-    if not (reasons := denials or [each.message for each in rows if each.stalls]):
-        return None
-    return PlanEntry(resource.key, "", PlanAction.DENY, reason="; ".join(reasons), notes=tuple(notes))
 
 
 def check_manifest(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:

@@ -189,6 +189,8 @@ class Risk(StrEnum):
     RAISES_COST = "raises-cost"
 
 
+CHANGES_ACCESS = frozenset({Risk.GAINS_ACCESS, Risk.LOSES_ACCESS})
+
 OPENS_ACCESS = frozenset({Risk.GAINS_ACCESS, Risk.REMOVES_PROTECTION})
 """The classes that a change of a login, or of what is trusted, may hide."""
 

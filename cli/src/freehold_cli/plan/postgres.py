@@ -13,7 +13,8 @@ from freehold.api.resource import ResourceType
 from freehold.catalog.registry import CUSTOM_KINDS
 from freehold.catalog.resolve import claim_store
 from freehold.claims.model import PostgresProof
-from freehold.kube.getter import get_if_served, live_getter
+from freehold.claims.store import ClaimStore
+from freehold.kube.getter import ResourceGetter, get_if_served, live_getter
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api import parameters
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
@@ -30,8 +31,8 @@ from freehold.postgres.cnpg.ownership import Ownership, OwnershipCheck
 from freehold.postgres.cnpg.roles import item_attributes
 from freehold.postgres.sql import statements
 from freehold.postgres.sql.catalog import postgres_record
+from freehold_cli.explanation import CheckResult, explain_change
 from freehold_cli.manifests import apply_manifest, error_messages, manifest_namespace
-from freehold_cli.plan.manifests import check_admission, overlay_manifests
 from freehold_cli.plan.output import TAKES_OVER, ObjectFieldDiff, PlanAction, PlanEntry
 
 if TYPE_CHECKING:  # The offline commands import this module.
@@ -87,13 +88,13 @@ class _PostgresPlanner:
     def __init__(self, kube: KubeClient, resources: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
         """Take the resources as they would be after applying (`resources`) and as they are now (`stored`)."""
         self._live = live_getter(kube)
-        self._get = overlay_manifests(self._live, resources)
+        self._get = _overlay_manifests(self._live, resources)
         self._store = claim_store(kube, self._get)
         self._stored = stored
 
     async def plan_resource(self, resource: Object) -> list[PlanEntry]:
         notes: list[str] = []
-        if entry := await check_admission(self._store, resource, self._stored.get(resource.key), notes):
+        if entry := await _check_admission(self._store, resource, self._stored.get(resource.key), notes):
             return [entry]
         try:
             first, *others = await self._plan_children(resource)
@@ -269,3 +270,26 @@ def _parameter_diffs(desired: DesiredObject, live: Object) -> Iterator[ObjectFie
 
 def _with_notes(entry: PlanEntry, notes: Iterable[str]) -> PlanEntry:
     return replace(entry, notes=(*entry.notes, *notes))
+
+
+def _overlay_manifests(get: ResourceGetter, manifests: Mapping[Key, Object]) -> ResourceGetter:
+    """Wrap `get` so that the manifests take precedence over stored resources."""
+
+    async def get_overlaid(path: ResourceType, namespace: str, name: str) -> Object | None:
+        return manifests.get(Key(path.kind, namespace, name)) or await get(path, namespace, name)
+
+    return get_overlaid
+
+
+async def _check_admission(
+    store: ClaimStore, resource: Object, stored: Object | None, notes: list[str]
+) -> PlanEntry | None:
+    """Return the only entry of a resource that is denied or not reconciled, or None. Add warnings to `notes`."""
+    rows = await explain_change(store, CUSTOM_KINDS[resource.kind], resource, stored)
+    notes += [
+        each.message for each in rows if each.verdict in (CheckResult.NOTE, CheckResult.UNKNOWN) and not each.stalls
+    ]
+    denials = [each.message for each in rows if each.verdict is CheckResult.DENIED]
+    if not (reasons := denials or [each.message for each in rows if each.stalls]):
+        return None
+    return PlanEntry(resource.key, "", PlanAction.DENY, reason="; ".join(reasons), notes=tuple(notes))

@@ -90,7 +90,7 @@ class Snapshot:
         account: ORGANIZATION.ACCOUNT.
         account_key: Identifies the account, also after a rename.
         taken_at: The start of the reading, in UTC.
-        roles: The account roles, database roles and outbound shares.
+        roles: The account roles, database roles, outbound shares and applications.
         objects: The warehouses, databases, schemas, tables and views. The graph also has grants on other types.
         graph: All grants. Its principals include the users, the roles and the accounts that consume a share.
         has_cluster: The claims of a cluster were read. If False, the declarations and the drift are not known.

@@ -33,6 +33,7 @@ from freehold_cli.cluster import run_in_cluster, with_namespace
 from freehold_cli.login.progress import show_progress
 from freehold_cli.login.provider import LoginResolver
 from freehold_cli.login.registry import find_own_registry
+from freehold_cli.login.run import EXIT_INTERRUPTED
 from freehold_cli.login.session import rate_limits
 from freehold_cli.options import RestoreOptions
 from freehold_cli.plan.setup.dry_run import reading_dependencies
@@ -63,7 +64,7 @@ def restore_claims(options: RestoreOptions) -> None:
             f"{error}; a restore needs the rights of a cluster administrator", console.EXIT_USAGE
         ) from error
     except KeyboardInterrupt:
-        raise console.fail(f"interrupted; {_RUN_AGAIN}", 130) from None
+        raise console.fail(f"interrupted; {_RUN_AGAIN}", EXIT_INTERRUPTED) from None
 
 
 async def restore(options: RestoreOptions, kube: KubeClient) -> None:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 import secrets
-from collections.abc import Callable, Generator, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, reduce
 from importlib.resources import files
-from typing import Any, TypeVar
+from typing import Any
 
 import yaml
 from cryptography.hazmat.primitives import serialization
@@ -23,15 +23,13 @@ from freehold.kube.objects import Key
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import find_references, find_secret_references
+from freehold.snowflake.model.references import find_references, find_secret_references, run_resolver
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import sql_texts, touched_objects
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.verify.safety import Limits
 from freehold_cli.verify.standalone import NAMESPACE
-
-T = TypeVar("T")
 
 Spec = dict[str, Any]
 """A spec as written in a manifest."""
@@ -111,17 +109,6 @@ class Manifest:
         return self.kind.spec.model_validate(self.spec)
 
 
-def run_resolver(resolver: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], Spec]) -> T:
-    """Return the result of a name resolver. `spec_of` supplies the referenced resources."""
-    try:
-        reference = next(resolver)
-        while True:
-            reference = resolver.send(KINDS[reference.kind].spec.model_validate(spec_of(reference)))
-    except StopIteration as end:
-        result: T = end.value
-        return result
-
-
 class Samples:
     """The manifests of a run: the samples of the kinds that are not skipped, and the other roles that they name."""
 
@@ -193,8 +180,8 @@ class Samples:
             if len(parts) == Scope.SCHEMA.value and ".".join(parts) in in_code:
                 yield each
 
-    def _spec_of(self, reference: ResourceRef) -> Spec:
-        return self[reference.kind].spec
+    def _spec_of(self, reference: ResourceRef) -> SnowflakeSpec:
+        return self[reference.kind].model
 
     def _parts(self, manifest: Manifest) -> tuple[str, ...]:
         return run_resolver(manifest.kind.resolve_name_parts(manifest.model, NAMESPACE, KINDS), self._spec_of)

@@ -73,14 +73,9 @@ class StaticSecrets(SecretCache):
 
 
 class StandaloneController:
-    """The resources of one namespace and their reconciler, which runs only when it is called.
-
-    Attributes:
-        events: Reason and message of each Event so far.
-    """
+    """The resources of one namespace and their reconciler, which runs only when it is called."""
 
     def __init__(self, snowflake: SnowflakeClient, login: VerifiedLogin, secrets: StaticSecrets) -> None:
-        self.events: list[tuple[str, str]] = []
         self._api = api = MemoryApi()
         caches = Caches(api)
         self._caches = caches.reflectors
@@ -90,7 +85,7 @@ class StandaloneController:
             self._caches,
             FixedConnector(login),
             secrets,
-            ListRecorder(self.events),
+            ListRecorder([]),
             registry=RegistryOptions(),
         )
         self._deps = replace(deps, claim_index=caches.claims, unready=caches.unready)

@@ -2,35 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator
-from typing import TypeVar
-
-from freehold.api.common import ResourceRef
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import find_references, with_resolved_names
+from freehold.snowflake.model.references import SpecFinder, find_references, run_resolver, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec, clone_source
 from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.planner.grants.statements import offline_statements
 from freehold.snowflake.planner.simulate import plan_create
 
-T = TypeVar("T")
-
-SpecFinder = Callable[[ResourceRef], SnowflakeSpec]
-"""Returns the spec of a referenced resource, or raises the caller's own error."""
-
 
 def creation_script(kind: Kind, spec: SnowflakeSpec, namespace: str, find: SpecFinder) -> tuple[list[Sql], list[str]]:
     """Return the statements for a valid spec, and a sentence for each part that they omit. Raises InvalidName."""
     references = {
-        each.field: _resolve(KINDS[each.kind].resolve_name_parts(find(each), each.namespace, KINDS), find)
+        each.field: run_resolver(KINDS[each.kind].resolve_name_parts(find(each), each.namespace, KINDS), find)
         for each in find_references(spec, namespace)
     }
     resolved_spec, omissions = with_resolved_names(spec, references), list[str]()
-    names = _resolve(kind.resolve_names(spec, namespace, KINDS), find)
+    names = run_resolver(kind.resolve_names(spec, namespace, KINDS), find)
     if kind.is_grant_rule:
         rules = [each for each in names if isinstance(each, Binding)]
         if any(each.is_pattern and not each.only_later for rule in rules for each in parse_rule(rule)[1]):
@@ -45,13 +36,3 @@ def creation_script(kind: Kind, spec: SnowflakeSpec, namespace: str, find: SpecF
         else:
             statements += plan_create(kind, kind.target_for(name), resolved_spec)
     return statements, omissions
-
-
-def _resolve(resolution: Generator[ResourceRef, SnowflakeSpec, T], find: SpecFinder) -> T:
-    try:
-        reference = next(resolution)
-        while True:
-            reference = resolution.send(find(reference))
-    except StopIteration as done:
-        result: T = done.value
-        return result

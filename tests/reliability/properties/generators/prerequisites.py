@@ -12,11 +12,10 @@ import yaml
 
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.references import find_references, with_resolved_names
+from freehold.snowflake.model.references import find_references, run_resolver, with_resolved_names
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness import sample_manifests
-from tests.reliability.properties.generators.references import run_resolver
 from tests.reliability.properties.generators.schemas import COMMON_FIELDS, SchemaNode, spec_node
 
 SpecTree = Mapping[str, Any]

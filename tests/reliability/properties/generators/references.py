@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 import zlib
-from collections.abc import Callable, Generator
+from collections.abc import Generator
 from functools import cache
 from typing import TypeVar
 
@@ -14,7 +14,7 @@ from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
-from freehold.snowflake.model.references import find_references, resolve_reference, with_resolved_names
+from freehold.snowflake.model.references import find_references, resolve_reference, run_resolver, with_resolved_names
 from freehold.snowflake.model.secrets import build_secret_input
 from freehold.snowflake.model.spec import SnowflakeSpec
 from tests.reliability.properties.generators.specs import PLACEHOLDER_PREFIX, SpecDraft, SpecGenerator
@@ -73,19 +73,6 @@ class GeneratedResources:
 
     def _run_resolver(self, resolver: Generator[ResourceRef, SnowflakeSpec, T], hostile: bool) -> T:
         return run_resolver(resolver, lambda ref: self.draft(ref).hostile if hostile else self.draft(ref).benign)
-
-
-def run_resolver(
-    resolver: Generator[ResourceRef, SnowflakeSpec, T], spec_of: Callable[[ResourceRef], SnowflakeSpec]
-) -> T:
-    """Run a generator that requests the specs of other resources, and return its result."""
-    try:
-        ref = next(resolver)
-        while True:
-            ref = resolver.send(spec_of(ref))
-    except StopIteration as done:
-        result: T = done.value
-        return result
 
 
 def _with_secret_values(model: M) -> M:

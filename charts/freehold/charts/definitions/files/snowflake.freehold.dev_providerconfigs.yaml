@@ -541,7 +541,7 @@ spec:
                     type: integer
                     description: Maximum number of data-holding objects dropped per hour, across all controllers. Further
                       deletions wait until the limit allows them or the freehold.dev/confirm-deletions-until annotation is
-                      set to a future time. Each undeclared grant that a RoleAccess revokes counts too.
+                      set to a future time. Each undeclared grant that a role revokes counts too.
                     format: int64
                 type: object
               ignoredProperties:

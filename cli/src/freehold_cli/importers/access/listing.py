@@ -24,7 +24,13 @@ from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, STATEMENT_TIME
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import show_grants_of, show_grants_on, show_grants_to
-from freehold.snowflake.kinds.grants.access_grants import Grant, parse_future_row, roles_of_owner, show_grants_for
+from freehold.snowflake.kinds.grants.access_grants import (
+    Grant,
+    parse_future_row,
+    roles_of_owner,
+    show_future_grants_in,
+    show_grants_for,
+)
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.observer.grant_listings import find_classes
 from freehold_cli.importers.inventory import TOO_MANY_ROWS
@@ -119,13 +125,13 @@ class GrantReader:
 
     async def future_grants_in(self, container: tuple[str, ...]) -> list[HeldGrant]:
         """Return the future grants of all roles in a database or schema."""
-        query = show_grants_on(Grant("", "TABLE", container, future=True).securable)
+        query = show_future_grants_in(container)
         rows = await self.read(query, f"future grants in {describe_container(container)}")
         return [held for row in rows or () if (held := parse_future_holder(container, row))]
 
     async def future_types_in(self, schema: tuple[str, ...]) -> set[str] | None:
         """Return the types on which any role has a future grant in a schema, or None if they are not known."""
-        query = sql.sql("SHOW FUTURE GRANTS IN SCHEMA {name}", name=sql.identifier(*schema))
+        query = show_future_grants_in(schema)
         rows = await self.read(query, f"future grants in SCHEMA {qualified_as_needed(schema)}")
         grants = [parse_future_row(row) for row in rows or ()]
         is_complete = rows is not None and len(rows) != SHOW_ROW_LIMIT and all(grants)

@@ -180,12 +180,12 @@ class ChangedGrants:
 
     def graphs(self) -> tuple[AccessGraph, AccessGraph]:
         """Return the graphs before and after the changes."""
-        before, after, principals = self._states()
-        return AccessGraph(before, principals), AccessGraph(after, principals)
+        principals = self._principals()
+        return AccessGraph(self._before, principals), AccessGraph(self._after, principals)
 
     def named_graphs(self) -> tuple[AccessGraph, AccessGraph]:
         """Return the graphs with the names after the changes, so that a rename is no difference."""
-        before, after, principals = self._states()
+        principals = self._principals()
         users = {each for each in principals if each.type == "USER"}
         enabled = {each for each in users if not is_new(each)} - self.disabled
         enabled_after = {e for e in users if self._enabled_after.get(e, e in enabled) and not self.is_dropped(e)}
@@ -195,13 +195,13 @@ class ChangedGrants:
             disabled = set(map(self.name, users)).difference(map(self.name, logins))
             return AccessGraph(named, map(self.name, principals), disabled, self.shared)
 
-        return build(before, enabled), build(after, enabled_after)
+        return build(self._before, enabled), build(self._after, enabled_after)
 
-    def _states(self) -> tuple[list[HeldGrant], list[HeldGrant], set[Principal]]:
+    def _principals(self) -> set[Principal]:
         principals = {*self.affected}
         for held in (*self._before, *self._after):
             principals.update((held.grantee, held.granted_role or held.grantee))
-        return self._before, self._after, principals
+        return principals
 
     def is_dropped(self, principal: Principal) -> bool:
         """Return True if the dry run has dropped a principal, or the database of a database role."""

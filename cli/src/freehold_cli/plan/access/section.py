@@ -20,12 +20,11 @@ from freehold_cli.importers.reader import Progress
 from freehold_cli.plan.access.grants import ChangedGrants, is_new
 from freehold_cli.plan.access.lines import build_lines
 from freehold_cli.plan.access.reader import AccessReader
-from freehold_cli.plan.output import AccessChange, PlanEntry, Risk, Unknown
+from freehold_cli.plan.output import CHANGES_ACCESS, AccessChange, PlanEntry, Unknown
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun
 
 TAG = QueryTag("Access", "", "", "")
 
-_RISKS = frozenset({Risk.GAINS_ACCESS, Risk.LOSES_ACCESS})
 _MAX_PROBLEMS = 3
 
 
@@ -59,7 +58,9 @@ async def plan_access(
         lines += (replace(each, summary=each.summary + suffix) for each in _compare(grants))
         if len(problems) > _MAX_PROBLEMS:
             problems[_MAX_PROBLEMS:] = [f"{len(problems) - _MAX_PROBLEMS:,} more listings cannot be read"]
-        unknowns += (Unknown(f"the change in access may be incomplete{suffix}: {each}", _RISKS) for each in problems)
+        unknowns += (
+            Unknown(f"the change in access may be incomplete{suffix}: {each}", CHANGES_ACCESS) for each in problems
+        )
     return lines, unknowns
 
 

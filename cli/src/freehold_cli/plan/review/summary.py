@@ -13,10 +13,19 @@ from freehold.postgres.api.common import DATABASES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.plan.manifests import UNPREDICTABLE
-from freehold_cli.plan.output import OPENS_ACCESS, AccessChange, Plan, PlanAction, PlanEntry, Risk, RiskyChange, Unknown
+from freehold_cli.plan.output import (
+    CHANGES_ACCESS,
+    OPENS_ACCESS,
+    AccessChange,
+    Plan,
+    PlanAction,
+    PlanEntry,
+    Risk,
+    RiskyChange,
+    Unknown,
+)
 from freehold_cli.plan.review import postgres
 
-_ACCESS = frozenset({Risk.GAINS_ACCESS, Risk.LOSES_ACCESS})
 _HEADLINES = {
     Risk.DROPS_DATA: "data is dropped",
     Risk.REMOVES_PROTECTION: "protection is removed or changed",
@@ -186,4 +195,4 @@ def _find_unknowns(entry: PlanEntry) -> Iterator[Unknown]:
 
         yield from indirect.find_unknowns(entry)
     elif key.kind == DATABASES.kind and (entry.action.is_change or entry.notes):
-        yield Unknown(f"{key}: the access of PostgreSQL roles is not compared", _ACCESS)
+        yield Unknown(f"{key}: the access of PostgreSQL roles is not compared", CHANGES_ACCESS)

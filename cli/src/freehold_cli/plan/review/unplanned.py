@@ -19,6 +19,7 @@ from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold_cli.manifests import RESOURCES_BY_KIND
 from freehold_cli.plan.cluster import changed_fields
 from freehold_cli.plan.output import OPENS_ACCESS, Risk, Unknown
+from freehold_cli.plan.request import Manifests
 
 _PROTECTION = frozenset({Risk.REMOVES_PROTECTION})
 _OVERRIDES = (FORCE_DESTROY, ABANDON, ABANDON_DEPENDENTS, CONFIRMED_UNTIL, TRANSFER_ANNOTATION)
@@ -31,8 +32,6 @@ _GITOPS_PREFIXES = (
 """The annotations and labels with which a GitOps tool deletes, replaces or skips a resource."""
 _LATER_FIELDS = ("deletionPolicy", "clusterDeletionPolicy")
 _STOPS_CORRECTION = {"driftPolicy": "detect-only", "observeOnly": True}
-
-Manifests = Mapping[Key, Mapping[str, Any]]
 
 
 def find_unplanned(manifests: Manifests, stored: Mapping[Key, Object | None], base: Manifests | None) -> list[Unknown]:

@@ -25,9 +25,9 @@ from freehold.snowflake.registry.declaration import account_key
 from freehold_cli.login.provider import LoginResolver
 from freehold_cli.login.session import rate_limits
 from freehold_cli.manifests import apply_manifest
-from freehold_cli.plan.cluster import PlanApi
-from freehold_cli.plan.manifests import is_encrypted, overlay_secrets, plan_spec_change
-from freehold_cli.plan.output import PlanAction, PlanEntry
+from freehold_cli.plan.cluster import PlanApi, changed_fields
+from freehold_cli.plan.manifests import is_encrypted, overlay_secrets
+from freehold_cli.plan.output import ObjectFieldDiff, PlanAction, PlanEntry
 from freehold_cli.plan.request import PlanRequest
 from freehold_cli.plan.setup.logins import ConnectionLogins, ManifestLogins, verify
 from freehold_cli.standalone import Caches
@@ -102,7 +102,7 @@ class PlanConfigs:
 
     async def _verify(self, config: Object, before: Object | None, logins: LoginResolver) -> None:
         """Log in for a ProviderConfig that has no account yet or another login, and add its entry."""
-        entry = plan_spec_change(config, before)
+        entry = _plan_spec_change(config, before)
         if (before and _has_other_login(config, before)) or not config.status.get("account"):
             try:
                 verified = await verify(self._snowflake, logins, config)
@@ -145,6 +145,15 @@ class PlanConfigs:
             deletion = {name: value for name, value in each.spec["deletion"].items() if name != "maxPerHour"}
             self._api.store(each, spec={**each.spec, "deletion": deletion})
         return limited
+
+
+def _plan_spec_change(config: Object, before: Object | None) -> PlanEntry:
+    """Return the entry of a valid ProviderConfig, with the fields that change."""
+    if before is None:
+        return PlanEntry(config.key, "", PlanAction.CREATE, manifest={"spec": config.spec})
+    names = changed_fields(before, config)
+    differences = tuple(ObjectFieldDiff(f"spec.{each}", before.spec.get(each), config.spec.get(each)) for each in names)
+    return PlanEntry(config.key, "", PlanAction.ALTER if differences else PlanAction.NONE, differences)
 
 
 def _has_other_login(config: Object, before: Object) -> bool:

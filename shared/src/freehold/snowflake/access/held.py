@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
 from freehold.base.identity import Name
-from freehold.snowflake.kinds.common.grant_rows import is_inherited, is_system_grant, normalize_type
+from freehold.snowflake.kinds.common.grant_rows import grantee_type_of, is_inherited, is_system_grant, normalize_type
 from freehold.snowflake.kinds.grants.access_grants import (
     OWNERSHIP,
     ROLE_TYPES,
@@ -159,7 +159,7 @@ def parse_holder(securable: Grant, row: Row) -> HeldGrant:
 def parse_future_holder(container: tuple[str, ...], row: Row) -> HeldGrant | None:
     """Parse a row of SHOW FUTURE GRANTS IN. Return None if it is not recognized."""
     grant = parse_future_row(row)
-    return _held(_parse_grantee(container, {**row, "granted_to": row.get("grant_to")}), grant, row) if grant else None
+    return _held(_parse_grantee(container, row), grant, row) if grant else None
 
 
 def parse_member(role: Principal, row: Row) -> HeldGrant:
@@ -177,7 +177,7 @@ def _parse_grantee(near: tuple[str, ...], row: Row) -> Principal:
     if grantee := parse_grantee(near[0] if near else "", row):
         return Principal(*grantee)
     if shown := row.get("grantee_name"):
-        return Principal(normalize_type(row.get("granted_to")), (unquote(str(shown)),))
+        return Principal(grantee_type_of(row), (unquote(str(shown)),))
     return Principal("GRANTEE", ("without a name",))
 
 

@@ -25,8 +25,13 @@ from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.dry_run import clones, listings
 from freehold.snowflake.dry_run.cells import with_current_names
 from freehold.snowflake.dry_run.changes import Changes, Clone, GrantState, NewObject, ObjectName, class_of
-from freehold.snowflake.kinds.common.grant_rows import show_grants_on
-from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee, parse_future_row, parse_grantee
+from freehold.snowflake.kinds.grants.access_grants import (
+    Grant,
+    Grantee,
+    parse_future_row,
+    parse_grantee,
+    show_future_grants_in,
+)
 from freehold.snowflake.kinds.grants.grant_ownership import GrantOwnershipSpec
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -228,10 +233,10 @@ class DryRunClient(SnowflakeClient):
     ) -> list[tuple[Grantee, str, bool]]:
         """Return the grantee, privilege and grant option of each visible future grant on a type in a container."""
         found = []
-        query = show_grants_on(Grant("", "TABLE", container, future=True).securable)
+        query = show_future_grants_in(container)
         for row in await self._query_if_readable(settings, query, tag):
             grant = parse_future_row(row)
-            grantee = parse_grantee(container[0], {**row, "granted_to": row.get("grant_to")})
+            grantee = parse_grantee(container[0], row)
             if grant and grantee and grant.type == object_type:
                 found.append((grantee, grant.privilege, has_grant_option(row)))
         return found

@@ -287,8 +287,7 @@ def _parse_held(subject: ObjectName, relation: str, row: Row) -> tuple[Grantee, 
     if relation == "TO":
         grantee: Grantee | None = Grantee(subject.type, subject.parts)
     else:
-        typed = {**row, "granted_to": row.get("granted_to") or row.get("grant_to")}
-        grantee = parse_grantee(subject.parts[0] if subject.parts else "", typed)
+        grantee = parse_grantee(subject.parts[0] if subject.parts else "", row)
     grant = Grant("USAGE", subject.type, subject.parts) if relation == "OF" else parse_row(row)
     if grant is None and row.get("role"):
         grant = Grant("USAGE", "ROLE", (unquote(str(row["role"])),))

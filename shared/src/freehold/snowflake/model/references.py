@@ -5,7 +5,7 @@ The resolvers raise InvalidName for a name that is missing or not valid in Snowf
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping
 from dataclasses import replace
 from functools import cache
 from typing import Any, Protocol, TypeVar
@@ -28,6 +28,11 @@ from freehold.snowflake.sql.securables import Scope
 
 NamePartsResolver = Generator[ResourceRef, SnowflakeSpec, tuple[str, ...]]
 """Generator that yields references, receives their specs and returns name parts. The caller does the I/O."""
+
+SpecFinder = Callable[[ResourceRef], SnowflakeSpec]
+"""Returns the spec of a referenced resource, or raises the caller's own error."""
+
+T = TypeVar("T")
 BindingsResolver = Generator[ResourceRef, SnowflakeSpec, tuple[Binding, ...]]
 """Like `NamePartsResolver`, but returns bindings."""
 NamesResolver = Generator[ResourceRef, SnowflakeSpec, tuple[Name | Binding, ...]]
@@ -73,6 +78,17 @@ def resolve_container(
         # A manifest that the API server has not validated may have neither.
         raise InvalidName(f"one of {container_type}Name and {container_type}Ref must be set")
     return (*outer, validate_name(str(name)))
+
+
+def run_resolver(resolver: Generator[ResourceRef, SnowflakeSpec, T], find: SpecFinder) -> T:
+    """Return the result of a resolver whose references can be looked up without I/O."""
+    try:
+        reference = next(resolver)
+        while True:
+            reference = resolver.send(find(reference))
+    except StopIteration as done:
+        result: T = done.value
+        return result
 
 
 def resolve_reference(ref: ResourceRef, kinds: Mapping[str, NamedKind]) -> NamePartsResolver:

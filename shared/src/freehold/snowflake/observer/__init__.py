@@ -1,1 +1,1 @@
-"""Observations, preflight checks and dry runs. Reads Snowflake and never writes. Failures raise SnowflakeError."""
+"""Observations, listings and preflight checks. Only `registry` writes to Snowflake. Failures raise SnowflakeError."""

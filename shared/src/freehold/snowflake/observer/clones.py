@@ -39,6 +39,7 @@ from freehold.snowflake.kinds.grants.access_grants import (
     parse_grantee,
     parse_inherited_row,
     parse_row,
+    show_future_grants_in,
 )
 from freehold.snowflake.model.observation import Observation, Row, has_grant_option
 from freehold.snowflake.model.property import Target
@@ -143,10 +144,6 @@ def _name(row: Row, *columns: str) -> Parts:
     return tuple(unquote(str(row.get(each))) for each in columns)
 
 
-def _grantee(database: str, row: Row) -> Grantee | None:
-    return parse_grantee(database, {**row, "granted_to": row.get("granted_to") or row.get("grant_to")})
-
-
 def _show(listing: str, container: Parts) -> Sql:
     return sql.sql(
         "SHOW {listing} IN {it}", listing=sql.keywords(listing), it=sql.name_sql(Binding(container_part(container)))
@@ -168,7 +165,7 @@ async def _check_new_grants(reader: _Reader, source: Target, spec: CloneSource, 
     on_source, *on_left = await reader.each([show_grants_on(each) for each in securables], "objects")
 
     def has(rows: Iterable[Row], grantee: Grantee, privilege: str, *, option: bool = False) -> bool:
-        own = (row for row in rows if _grantee(source.parts[0], row) == grantee)
+        own = (row for row in rows if parse_grantee(source.parts[0], row) == grantee)
         return any(row.get("privilege") in (privilege, OWNERSHIP) and has_grant_option(row) >= option for row in own)
 
     added = []
@@ -200,9 +197,9 @@ async def _read_automatic(reader: _Reader, target: Target) -> list[tuple[Grantee
         parsed = [(parse_inherited_row(row), row) for row in inherited]
         # The future grants of a schema override those of its database.
         if container and all(grant.is_inherited for _, grant, _ in found):
-            parsed += [(parse_future_row(row), row) for row in await reader.rows(_show("FUTURE GRANTS", container))]
+            parsed += [(parse_future_row(row), row) for row in await reader.rows(show_future_grants_in(container))]
         for grant, row in parsed:
-            if grant is None or (grantee := _grantee(target.parts[0], row)) is None:
+            if grant is None or (grantee := parse_grantee(target.parts[0], row)) is None:
                 reader.gaps.append("a future or inherited grant is not recognized")
             elif grant.parts == container and _reaches(grant, target):
                 found.append((grantee, grant, has_grant_option(row)))
@@ -239,7 +236,7 @@ async def _list_grantees(reader: _Reader, source: Parts) -> list[Grantee]:
     if not source[1:]:
         schemas = [(database, str(row["name"])) for row in await reader.rows(_show("SCHEMAS", source))]
     queries = [show_grants_on(container_part(each)) for each in schemas if each[1] != "INFORMATION_SCHEMA"]
-    found = [_grantee(database, row) for rows in await reader.each(queries, "schemas") for row in rows]
+    found = [parse_grantee(database, row) for rows in await reader.each(queries, "schemas") for row in rows]
     found += [
         Grantee.role((database, str(row["name"]))) for row in await reader.rows(_show("DATABASE ROLES", source[:1]))
     ]

@@ -7,9 +7,8 @@ from collections.abc import Collection, Iterable, Sequence
 from functools import partial
 
 from freehold.base.concurrency import run_concurrently
-from freehold.snowflake.kinds.common.grant_rows import show_grants_on
 from freehold.snowflake.kinds.grants.access_entries import Parts
-from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee, parse_future_row
+from freehold.snowflake.kinds.grants.access_grants import Grant, Grantee, parse_future_row, show_future_grants_in
 from freehold.snowflake.observer.grant_listings import GrantReader
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.listings import Account
@@ -53,9 +52,7 @@ async def _find_forbidden(reader: GrantReader, account: Account, futures: Collec
     requirements", in the SQL reference).
     """
     observer = reader.observer
-    if not futures or await observer.snowflake.has_account_privilege(
-        observer.settings, {"MANAGE GRANTS"}, observer.tag, observer.role
-    ):
+    if not futures or await observer.has_account_privilege("MANAGE GRANTS"):
         return set()
     own = await reader.read_listing(Grantee("ROLE", (observer.role,)), futures=False)
     containers = {each.parts for each in own.rows if each.privilege == "MANAGE GRANTS"}
@@ -68,7 +65,7 @@ async def _read_existing(observer: Observer, containers: Iterable[Parts]) -> set
     """Return the object type and the container of the future grants of all roles in some containers."""
 
     async def read(container: Parts) -> set[tuple[str, Parts]]:
-        rows = await observer.list_if_visible(show_grants_on(Grant("", "TABLE", container, True).securable), math.inf)
+        rows = await observer.list_if_visible(show_future_grants_in(container), math.inf)
         parsed = [parse_future_row(row) for row in rows]
         # A row that is not recognized may be a future grant on the database of any type.
         types = SECURABLES if None in parsed and not container[1:] else [each.type for each in parsed if each]

@@ -14,6 +14,7 @@ from freehold.snowflake.model.observation import PARSE_ERRORS
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.observer.observer import INCONCLUSIVE_ERRORS, Observer
+from freehold.snowflake.registry.declaration import account_key
 
 _METHODS = {
     "KeyPair": "KEYPAIR",
@@ -38,7 +39,7 @@ def account_logins(configs: Iterable[Object], account: str) -> tuple[CurrentLogi
             uses_default_role=not each.spec.get("role"),
         )
         for each in configs
-        if each.status.get("user") and (each.status.get("account") or {}).get("key") == account
+        if each.status.get("user") and account_key(each) == account
     )
     return tuple(dict.fromkeys(logins))
 

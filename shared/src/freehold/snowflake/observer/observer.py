@@ -26,7 +26,7 @@ from freehold.snowflake.kinds.common.grant_rows import (
     show_grants_on,
     show_grants_to,
 )
-from freehold.snowflake.kinds.grants.access_grants import Grant, role_part, show_grants_for
+from freehold.snowflake.kinds.grants.access_grants import Grant, role_part, show_future_grants_in, show_grants_for
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import CurrentLogin
 from freehold.snowflake.model.kind import Kind
@@ -337,8 +337,7 @@ async def future_owner(observer: Observer) -> Name | None:
     The name of a database role has two parts.
     """
     for level in (each for each in _FUTURE_GRANT_SCOPES if each.value <= observer.kind.scope.value):
-        name = sql.identifier(*observer.target.parts[: level.value - 1])
-        query = sql.sql("SHOW FUTURE GRANTS IN {level} {name}", level=sql.keywords(level.name), name=name)
+        query = show_future_grants_in(observer.target.parts[: level.value - 1])
         grants = await _query_if_visible(observer, query)
         if rows := [row for row in grants if matches_future_type(observer.kind.object_type, row)]:
             owners = (row for row in rows if row["privilege"] == "OWNERSHIP")

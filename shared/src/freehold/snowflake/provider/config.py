@@ -87,7 +87,7 @@ class DeletionSettings(Model):
     max_per_hour: int | None = Field(default=None, ge=0)
     """Maximum number of data-holding objects dropped per hour, across all controllers. Further deletions wait until the
     limit allows them or the freehold.dev/confirm-deletions-until annotation is set to a future time. Each undeclared
-    grant that a RoleAccess revokes counts too.
+    grant that a role revokes counts too.
     """
 
 

@@ -22,6 +22,11 @@ def normalize_type(shown: object) -> str:
     return str(shown).replace("_", " ")
 
 
+def grantee_type_of(row: Row) -> str:
+    """Return the type of the grantee in a row. SHOW FUTURE GRANTS has another column for it than SHOW GRANTS."""
+    return normalize_type(row.get("granted_to") or row.get("grant_to"))
+
+
 def is_inherited(row: Row) -> bool:
     """Return whether a row of SHOW GRANTS is an inherited grant, which is made on a container."""
     return str(row.get("is_inherited")).lower() == "true"

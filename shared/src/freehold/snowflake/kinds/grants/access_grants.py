@@ -14,7 +14,13 @@ from freehold.base import sql
 from freehold.base.identifiers import InvalidName, qualified, qualified_as_needed, quote, split, unquote
 from freehold.base.identity import Binding, Name, namespace_class_of
 from freehold.base.sql import Sql
-from freehold.snowflake.kinds.common.grant_rows import is_inherited, normalize_type, parse_shown_routine, show_grants_on
+from freehold.snowflake.kinds.common.grant_rows import (
+    grantee_type_of,
+    is_inherited,
+    normalize_type,
+    parse_shown_routine,
+    show_grants_on,
+)
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.bindings import BindingPart
@@ -51,6 +57,11 @@ CONTAINER_TYPES = ("ACCOUNT", "DATABASE", "SCHEMA")
 def container_part(parts: tuple[str, ...]) -> BindingPart:
     """Return `ACCOUNT` for no name part, `DATABASE "DB"` for one, and `SCHEMA "DB"."S"` for two."""
     return bindings.object_part(CONTAINER_TYPES[len(parts)], *parts) if parts else bindings.ACCOUNT
+
+
+def show_future_grants_in(container: tuple[str, ...]) -> Sql:
+    """Build the query for the future grants of all roles in a database or schema."""
+    return sql.sql("SHOW FUTURE GRANTS IN {container}", container=sql.name_sql(Binding(container_part(container))))
 
 
 def depth_of(object_type: str) -> int:
@@ -299,8 +310,8 @@ def parse_row(row: Row) -> Grant | None:
 
 
 def parse_grantee(database: str, row: Row) -> Grantee | None:
-    """Return the grantee in a row of SHOW GRANTS OF or ON, or None. `database` is that of its subject."""
-    grantee_type, shown = normalize_type(row.get("granted_to")), str(row.get("grantee_name") or "")
+    """Return the grantee in a row of SHOW GRANTS or SHOW FUTURE GRANTS, or None. `database` is that of its subject."""
+    grantee_type, shown = grantee_type_of(row), str(row.get("grantee_name") or "")
     if not shown or grantee_type not in GRANTEE_TYPES:
         return None
     if grantee_type == "DATABASE ROLE":

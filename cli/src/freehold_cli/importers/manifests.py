@@ -128,8 +128,9 @@ def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
     secrets: dict[str, set[str]] = defaultdict(set)
     for entry, node in zip(entries, nodes, strict=True):
         documents.append((_group(entry), _document(entry, node, linker, options)))
-        for each in () if options.observe else find_secret_references(entry.spec):
-            secrets[each.name].add(each.key)
+        if not options.observe:
+            for each in find_secret_references(entry.spec):
+                secrets[each.name].add(each.key)
     needs = requirements([each.request for each in entries])
     files = _join_documents(documents, options.layout)
     files[KUSTOMIZATION] = _kustomization(list(files), kinds_to_apply_first(nodes), options)
@@ -237,11 +238,12 @@ def _group(entry: _Entry) -> Group:
         return _GROUP_BY_TYPE[entry.kind.object_class](*entry.parts)
     if entry.kind.scope is Scope.SCHEMA:
         return schema_group(*entry.parts[:2])
-    for each in entry.request.objects if entry.kind.has_bindings else ():
-        if each.verb == "grantTo" and each.type in ("ROLE", "DATABASE ROLE"):
-            return role_group(*each.name)
-        if each.verb == "attachTo" and len(each.name) >= Scope.SCHEMA.value:
-            return schema_group(*each.name[:2])
+    if entry.kind.has_bindings:
+        for each in entry.request.objects:
+            if each.verb == "grantTo" and each.type in ("ROLE", "DATABASE ROLE"):
+                return role_group(*each.name)
+            if each.verb == "attachTo" and len(each.name) >= Scope.SCHEMA.value:
+                return schema_group(*each.name[:2])
     return (entry.kind.resource.path.plural,)
 
 

@@ -99,7 +99,9 @@ def _move(source: Path, target: Path, undo: ExitStack) -> None:
 def _earlier_files(folder: Path) -> Iterator[tuple[str, bool]]:
     """Yield each file of the last import that still exists, and whether it is unchanged."""
     record = folder / CHECKSUMS
-    for checksum, path in _CHECKSUM_LINE.findall(record.read_text(errors="replace") if record.is_file() else ""):
+    if not record.is_file():
+        return
+    for checksum, path in _CHECKSUM_LINE.findall(record.read_text(errors="replace")):
         file = folder / path
         if file.is_file() and file.resolve() == folder.resolve() / path:
             yield path, _checksum(file.read_bytes()) == checksum

@@ -78,7 +78,9 @@ class Output:
     def _keep_manifests(self, applied: Collection[Key], paths: Collection[str]) -> None:
         """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
         out, names, lost = self.options.out, {(each.kind, each.name) for each in applied}, set[str]()
-        for file in displaced_files(out, paths) if names else ():
+        if not names:
+            return
+        for file in displaced_files(out, paths):
             if file.name == KUSTOMIZATION:
                 documents, _ = read_documents((), [out])
             else:

@@ -235,7 +235,8 @@ def _read_provider_file(file: Path, name: str, namespace: str) -> tuple[Object, 
 
 def _as_stored(manifest: Mapping[str, Any], namespace: str) -> Object:
     encoded = {key: base64.b64encode(value.encode()).decode() for key, value in manifest.get("stringData", {}).items()}
-    for value in manifest.get("data", {}).values() if manifest.get("kind") == SECRETS.kind else ():
-        base64.b64decode(value)
+    if manifest.get("kind") == SECRETS.kind:
+        for value in manifest.get("data", {}).values():
+            base64.b64decode(value)  # raises ValueError for an invalid file
     metadata = {"namespace": namespace, **manifest["metadata"]}
     return Object({**manifest, "metadata": metadata, "data": {**manifest.get("data", {}), **encoded}, "status": {}})

@@ -95,7 +95,9 @@ class NameChecks:
     def find_mentioning(self, names: Collection[str]) -> Iterator[Object]:
         """Yield the cached resources whose specs may contain one of the names. No spec is parsed."""
         words = {word for each in names for word in _WORD.findall(each)}
-        for kind in KINDS if names else ():
+        if not names:
+            return
+        for kind in KINDS:
             for each in list(self._deps.reflectors[kind].store.values()):
                 if not each.deleting and not words.isdisjoint(_WORD.findall(orjson.dumps(each.spec).decode())):
                     yield each

@@ -230,7 +230,9 @@ def _role_changes(
         old, new = stored.role_parameters(role) if stored else {}, entry.role_parameters(role)
         if changed := sorted({name for name, _ in old.items() ^ new.items()}):
             yield f"parameters of role {role} will change: {', '.join(changed)}"
-    for role in stored.role_fields.values() if stored else ():
+    if stored is None:
+        return
+    for role in stored.role_fields.values():
         if role not in entry.role_fields.values():
             yield f"role {role} will be removed, and its objects reassigned to {entry.admin_role}"
 

@@ -543,7 +543,8 @@ async def run_probe(
     try:
         for template in probe.statements:
             rows = await _send(account, statement := sql.sql(template, **values), probe.sessions)
-            results += [rows] if is_read(statement) else []
+            if is_read(statement):
+                results.append(rows)
     except SnowflakeError as error:
         assumed = None if probe.optional else probe.assumed
         return ProbeResult(probe.question, f"error {error.number or 0:06}", assumed, error.message)

@@ -132,14 +132,15 @@ class AccountGrants:
         databases = sorted({grant.parts[:1] for _, grant in futures})
         types = sorted({grant.type for _, grant in futures if SECURABLES[grant.type].supports_all} | {"SCHEMA"})
         objects, skipped, external = {}, {}, set[Name]()
-        for keyword in types if futures else ():
-            listed, scope = _listed_type(keyword), ObjectScope(SECURABLES[keyword], ())
-            rows = await self._list(listed, databases if by_database else [()])
-            if listed.keywords not in self.inventory.failures:
-                objects[keyword] = {each.name for each in rows if scope.applies_to(each.row)}
-                skipped[keyword] = {each.name for each in rows} - objects[keyword]
-            if keyword == "STAGE":
-                external = {each.name for each in rows if str(each.row.get("type")).startswith("EXTERNAL")}
+        if futures:
+            for keyword in types:
+                listed, scope = _listed_type(keyword), ObjectScope(SECURABLES[keyword], ())
+                rows = await self._list(listed, databases if by_database else [()])
+                if listed.keywords not in self.inventory.failures:
+                    objects[keyword] = {each.name for each in rows if scope.applies_to(each.row)}
+                    skipped[keyword] = {each.name for each in rows} - objects[keyword]
+                if keyword == "STAGE":
+                    external = {each.name for each in rows if str(each.row.get("type")).startswith("EXTERNAL")}
         inventory = access_entries.Inventory(objects, skipped, external)
         return Objects(inventory, await self._without_future_grants(futures, inventory))
 

@@ -176,12 +176,14 @@ class BindingImporter:
             return selection.has_owner(None)
         if not selection.has_object(holder.object_type, holder.parts):
             return False
-        for listed, kinds in kinds_by_listing().items() if selection.owners else ():
+        if not selection.owners:
+            return True
+        for listed, kinds in kinds_by_listing().items():
             if namespace_class_of(kinds[0].securable) == namespace_class_of(holder.object_type):
                 for each in await self.scope.inventory.objects(listed, holder.parts[:-1]):
                     if each.name == Name(holder.parts, holder.arguments):
                         return selection.has_owner(await self.details.owner(kinds[0], holder, each.row))
-        return not selection.owners
+        return False
 
 
 def _format_value(value: object) -> str:

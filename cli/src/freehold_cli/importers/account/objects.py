@@ -226,11 +226,9 @@ class ObjectImporter:
             return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),), not_visible=not_visible)
         self.reserved.update(reserved_hashes(self.scope, kind, target, found.spec))
         spec = {**found.values, **self.scope.use_role(role.name)}
-        notes = (
-            *found.notes,
-            *role.notes,
-            *["Some fields may be missing, because the role could not read them."] * bool(errors),
-        )
+        notes = (*found.notes, *role.notes)
+        if errors:
+            notes += ("Some fields may be missing, because the role could not read them.",)
         resource = ImportedResource(kind.name, name.parts, spec, notes, source=source)
         failures = tuple(Skipped(source, each, is_failure=True) for each in found.left_out)
         failures += tuple(report_omitted(source, self._omitted(kind, found, observation)))
@@ -253,7 +251,9 @@ class ObjectImporter:
         def count_claimed(spec: SnowflakeSpec) -> int:
             return len(self.scope.claimed.hashes.intersection(reserved_hashes(self.scope, kind, target, spec)))
 
-        for each in kind.fields if count_claimed(found.spec) else ():
+        if not count_claimed(found.spec):
+            return found
+        for each in kind.fields:
             if each.name not in found.values or not each.property.observe:
                 continue
             values = {key: value for key, value in found.values.items() if key != each.name}

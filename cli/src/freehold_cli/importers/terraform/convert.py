@@ -109,7 +109,8 @@ def convert_state(instances: Sequence[Instance]) -> Conversion:
             resources += (resource for resource, _ in converted)
             omissions = dict.fromkeys(omission for _, found in converted for omission in found)
             skipped += (Skipped(f"{each.address}: {o.attribute}", o.reason, o.is_failure) for o in omissions)
-            skipped += [] if converted else [Skipped(each.address, "has no grantee or object")]
+            if not converted:
+                skipped.append(Skipped(each.address, "has no grantee or object"))
     resources = _merge_grants(_merge_parts(resources))
     _remove_inline_policies(resources)
     result = ImportResult(tuple(map(_imported, resources)), tuple(skipped), tuple(without_kind))

@@ -86,7 +86,9 @@ def _in_module(module: Any) -> Iterator[Instance]:
 
 def _in_resource(resource: Any) -> Iterator[Instance]:
     address = ".".join(filter(None, (resource.get("module"), resource["type"], resource["name"])))
-    for each in resource["instances"] if resource["mode"] == "managed" else ():
+    if resource["mode"] != "managed":
+        return
+    for each in resource["instances"]:
         if not each.get("deposed"):
             index = f"[{json.dumps(each['index_key'], ensure_ascii=False)}]" if "index_key" in each else ""
             yield Instance(

@@ -41,8 +41,9 @@ def find_unplanned(manifests: Manifests, stored: Mapping[Key, Object | None], ba
         if key.kind in RESOURCES_BY_KIND and manifest != (base or {}).get(key):
             for each in _compare(stored[key], Object(dict(manifest))):
                 found[each].append(str(key))
-    for key, each in _compare_settings(manifests, base) if base is not None else ():
-        found[each].append(str(key))
+    if base is not None:
+        for key, each in _compare_settings(manifests, base):
+            found[each].append(str(key))
     return [each._replace(message=f"{format_names(sorted(keys))}: {each.message}") for each, keys in found.items()]
 
 

@@ -203,10 +203,12 @@ class AccessGraph:
         is_use_of_role = grant.is_membership and not privilege.grant_option
         if grant.privilege != OWNERSHIP and not is_use_of_role and not grant.is_inherited:
             found += self._by_grant.get(grant._replace(privilege=OWNERSHIP), ())
-        for depth in range(0 if privilege.grant_option else len(grant.parts) + grant.future):
+        if privilege.grant_option:
+            return found
+        for depth in range(len(grant.parts) + grant.future):
             inherited = Grant(f"{INHERITED} {grant.privilege}", privilege.grant.type, grant.parts[:depth], future=True)
             found += self._by_grant.get(inherited, ())
-        if grant.privilege in ("SELECT", "USAGE") and not privilege.grant_option and self._is_imported(grant):
+        if grant.privilege in ("SELECT", "USAGE") and self._is_imported(grant):
             for each in (IMPORTED_PRIVILEGES, OWNERSHIP):
                 found += self._by_grant.get(Grant(each, "DATABASE", grant.parts[:1]), ())
         return found

@@ -196,7 +196,9 @@ class DryRunClient(SnowflakeClient):
             # Reads show the state of the source, so the reconcile goes on to compare it with the spec.
             return
         self._write(settings, kind, created.target, Observation(row))
-        for inner in KINDS.values() if kind.object_type == "DATABASE" else ():
+        if kind.object_type != "DATABASE":
+            return
+        for inner in KINDS.values():
             for each in inner.adoption.builtin_names:
                 built_in = ObjectName(class_of(inner.securable), (*name.parts, each))
                 await self._add_object(settings, built_in, NewObject(inner, {"created_on": now}), created.role, tag)
@@ -375,12 +377,12 @@ class DryRunClient(SnowflakeClient):
         """Yield the privileges that the dry run has granted to the role itself, and then those that it had."""
         changes = self.changes(settings)
         original = changes.to_original(ObjectName("ROLE", (role or settings.role or "",)))
-        for grant, state in (
-            list(changes.by_grantee.get(Grantee("ROLE", original.parts), {}).items()) if original else ()
-        ):
+        if original is None:
+            return
+        for grant, state in list(changes.by_grantee.get(Grantee("ROLE", original.parts), {}).items()):
             if state and grant.type == "ACCOUNT":
                 yield grant.privilege
-        if original and not original.is_new:
+        if not original.is_new:
             async for each in self._snowflake.account_privileges(settings, tag, role and original.parts[0]):
                 yield each
 

@@ -61,7 +61,9 @@ async def retained_blockers(observer: Observer, account: str, read: ClaimReader)
     """Return the names of the objects that block the DROP if all of them are retained, or else an empty list."""
     names = []
     blockers = observer.kind.drop.blockers
-    for blocker in blockers if any(each.object for each in blockers) else ():
+    if not any(each.object for each in blockers):
+        return []
+    for blocker in blockers:
         for row in map(RequiredCells, await query_blocker(observer, blocker)):
             try:
                 if not blocker.is_blocking(row):

@@ -126,7 +126,8 @@ class Permissions:
             if not self.allows(verb):
                 yield self._deny(Reason.OBJECT_NOT_ALLOWED, "allowedObjects", verb.path, str(verb), verb.entry)
         roles = [each for each in objects if each.type == "ROLE" and each.verb not in ("use", "observe")]
-        roles += [TouchedObject("ROLE", (acting,), "use", "useRole")] if acting else []
+        if acting:
+            roles.append(TouchedObject("ROLE", (acting,), "use", "useRole"))
         yield from self._installation_denials(request, roles)
         if self._restricts_operations:
             required = (*request.operations(self.role), *self._privileged_operations(request, roles))

@@ -19,7 +19,11 @@ from freehold.base.identity import Binding
 from freehold.base.identity import Name as Named
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.common import object_references
-from freehold.snowflake.kinds.common.grant_rows import matches_securable, normalize_type, show_grants_on
+from freehold.snowflake.kinds.common.grant_rows import (
+    grantee_type_of,
+    matches_securable,
+    show_grants_on,
+)
 from freehold.snowflake.kinds.common.object_references import SecurableResolver, parse_object_name
 from freehold.snowflake.kinds.grants import _privileges
 from freehold.snowflake.kinds.grants._fields import AllObjects, FutureObjects
@@ -134,14 +138,10 @@ class _DatabaseRoleCodec(BoundName):
 _OWNER_CODECS: Mapping[str, Codec] = {"ROLE": BoundName("ROLE"), "DATABASE ROLE": _DatabaseRoleCodec("DATABASE ROLE")}
 
 
-def _role_type(row: Row) -> str:
-    return normalize_type(row.get("granted_to") or row.get("grant_to"))
-
-
 def _observe_owner(role_type: str, observation: Observation) -> object:
     """Return the owner as SHOW GRANTS prints it, or None if the owner has a different role type."""
     row = observation.row
-    return row["grantee_name"] if _role_type(row) == role_type else None
+    return row["grantee_name"] if grantee_type_of(row) == role_type else None
 
 
 class GrantOwnershipSpec(GranteeSpec):
@@ -251,7 +251,7 @@ def _grant(binding: Binding, spec: GrantOwnershipSpec) -> Sql:
 
 def _revoke_target(binding: Binding, row: Row) -> Binding:
     """Return the binding extended with its current owner, which REVOKE must name."""
-    role_type = _role_type(row)
+    role_type = grantee_type_of(row)
     (container, *_) = (each for each in binding.elements if isinstance(each, Named))
     database = container.parts[:1] if role_type == "DATABASE ROLE" else ()
     owner = Named((*database, str(_OWNER_CODECS[role_type].read(row["grantee_name"]))))
@@ -266,7 +266,7 @@ def _revoke(binding: Binding, force: bool) -> Sql | None:  # noqa: ARG001  # own
 
 def _is_owned_by(row: Row, role: str) -> bool:
     """Return whether Freehold's role is the owner, so that a transfer takes nothing from another role."""
-    return _role_type(row) == "ROLE" and _OWNER_CODECS["ROLE"].read(row["grantee_name"]) == role
+    return grantee_type_of(row) == "ROLE" and _OWNER_CODECS["ROLE"].read(row["grantee_name"]) == role
 
 
 class _OwnershipDeletionSpec(SnowflakeSpec):

@@ -121,6 +121,7 @@ RATIOS = {
     "memory_ratio": "mib",
     "memory_ratio_combined": "mib_combined",
     "memory_ratio_with_webhook": "mib_with_webhook",
+    "create_cpu_ratio": "cpu_ms_per_create",
     "creates_per_second_ratio_350ms": "creates_per_second_350ms",
     "creates_per_second_ratio_0ms": "creates_per_second_0ms",
 }
@@ -130,6 +131,7 @@ GOALS = (
     Goal("first_pass_cpu_ratio_combined", maximum=0.8),
     Goal("synced_ratio", maximum=0.7),
     Goal("memory_ratio_combined", maximum=1.15),
+    Goal("create_cpu_ratio", maximum=3.5),
     Goal("creates_per_second_ratio_350ms", minimum=1.5),
     Goal("seconds_1000_ready", maximum=90),
 )

@@ -36,6 +36,17 @@ async def test_rows_have_lowercase_keys_and_utc_millisecond_timestamps(
     assert abs(created - datetime.now(UTC)) < timedelta(minutes=1)
 
 
+async def test_only_the_status_of_a_write_can_be_left_unfetched(
+    snowflake: SnowflakeClient, settings: ConnectionSettings
+) -> None:
+    assert (await snowflake.execute(settings, keywords("CREATE DATABASE A"), WRITE_TAG)).rows
+    async with SnowflakeClient("test", fetch_status=False) as client:
+        created = await client.execute(settings, keywords("CREATE DATABASE B"), WRITE_TAG)
+        assert created.query_id
+        assert created.rows == ()
+        assert await client.query(settings, keywords("SELECT 'x' AS STATUS"), TAG) == ({"status": "x"},)
+
+
 async def test_server_clock_is_comparable_with_created_on(
     snowflake: SnowflakeClient, settings: ConnectionSettings
 ) -> None:

@@ -12,11 +12,11 @@ from __future__ import annotations
 import asyncio
 import ctypes
 import fcntl
+import gc
 import os
 import resource
 import signal
 import socket
-import sys
 import termios
 from asyncio.sslproto import SSLProtocol
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
@@ -355,8 +355,9 @@ class Manager:
 
 def tune_interpreter() -> None:
     """Tune the interpreter for a long-lived process with many connections."""
-    # While a thread works on a large input, the event loop waits this long for the interpreter lock after any I/O.
-    sys.setswitchinterval(0.0005)
+    # By default the collector scans the objects of every reconcile, although reference counts free them when it ends.
+    # The older generations get lower thresholds, so that their garbage is not kept longer.
+    gc.set_threshold(10_000, 2, 2)
     # Each kind and worker has a connection with a 256 KiB buffer, but a TLS record is at most 16 KiB.
     SSLProtocol.max_size = 32 * 1024
     # Each Secret in use also needs a connection. Container runtimes may set a soft limit of 1,024 files.

@@ -266,6 +266,7 @@ async def serve(
         login_guard=LoginGuard(locks, limits_passwords),
         rate_limiter=rate_sharing.rate_limiter,
         fence=fence,
+        fetch_status=False,
     )
     async with kube, snowflake:
         watches = [

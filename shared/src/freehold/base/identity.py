@@ -297,7 +297,12 @@ def parse_binding(text: str) -> Binding:
 
 def digest(text: str) -> str:
     """Return the SHA-256 of a string as 52 characters of lowercase, unpadded base32."""
-    return base64.b32encode(hashlib.sha256(text.encode()).digest()).decode().rstrip("=").lower()
+    return _base32(hashlib.sha256(text.encode()).digest())
+
+
+@lru_cache(maxsize=_RECENT)  # The encoder is written in Python, and takes longer than the hash.
+def _base32(data: bytes) -> str:
+    return base64.b32encode(data).decode().rstrip("=").lower()
 
 
 def _tokenize(fqn: str) -> Iterator[str | Name]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from collections.abc import AsyncIterator, Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
@@ -15,6 +16,9 @@ T = TypeVar("T")
 
 MAX_SMALL_KIB = 100
 """Size as JSON, above which an input is large."""
+
+_SWITCH_INTERVAL_SECONDS = 0.0005
+"""While the thread works on a large input, the event loop waits this long for the interpreter lock after any I/O."""
 
 # More threads would finish no sooner, and each would take the interpreter lock from the event loop.
 _THREAD = ThreadPoolExecutor(max_workers=1, thread_name_prefix="large-inputs")
@@ -46,7 +50,17 @@ async def without_blocking(compute: Callable[[], T], *inputs: object) -> T:
     """
     if not is_large(inputs):
         return compute()
-    return await asyncio.get_running_loop().run_in_executor(_THREAD, compute)
+    return await asyncio.get_running_loop().run_in_executor(_THREAD, _with_frequent_switches, compute)
+
+
+def _with_frequent_switches(compute: Callable[[], T]) -> T:
+    # At other times, a short interval would let the threads of the Snowflake driver interrupt every reconcile.
+    interval = sys.getswitchinterval()
+    sys.setswitchinterval(_SWITCH_INTERVAL_SECONDS)
+    try:
+        return compute()
+    finally:
+        sys.setswitchinterval(interval)
 
 
 class ByteBudget:

@@ -19,10 +19,12 @@ STALLED = "Stalled"
 """Condition type that signals to kstatus that user action is required."""
 
 
-def get_conditions(resource: Object) -> tuple[Condition, ...]:
-    """Return the conditions of a resource, skipping malformed ones from other writers."""
+def get_conditions(resource: Object, type_: str | None = None) -> tuple[Condition, ...]:
+    """Return all conditions of a resource or those of one type, skipping malformed ones from other writers."""
     conditions = []
     for each in resource.status.get("conditions") or ():
+        if type_ and isinstance(each, dict) and each.get("type") != type_:
+            continue
         try:
             conditions.append(Condition.model_validate(each))
         except ValidationError:
@@ -52,22 +54,22 @@ def has_condition(resource: Object, message: str, **fields: str) -> bool:
 
 def time_in_condition(resource: Object, type_: str, now: datetime) -> timedelta:
     """Return how long a condition has been True, or zero. `now` is the API server's time."""
-    conditions = (each for each in get_conditions(resource) if each.type == type_ and each.status == "True")
+    conditions = (each for each in get_conditions(resource, type_) if each.status == "True")
     return next((now - each.last_transition_time for each in conditions), timedelta(0))
 
 
 def is_current(resource: Object, type_: str) -> bool:
     """Return True if a condition is True for the current generation."""
     return any(
-        (each.type, each.status, each.observed_generation) == (type_, "True", resource.generation)
-        for each in get_conditions(resource)
+        (each.status, each.observed_generation) == ("True", resource.generation)
+        for each in get_conditions(resource, type_)
     )
 
 
 def is_applied(resource: Object) -> bool:
     """Return True if others can depend on a resource: it is Ready, or would be if its object had not stopped."""
-    for each in get_conditions(resource):
-        if each.type == "Ready" and each.observed_generation == resource.generation:
+    for each in get_conditions(resource, "Ready"):
+        if each.observed_generation == resource.generation:
             return each.status == "True" or each.reason == Reason.STOPPED
     return False
 

@@ -17,7 +17,7 @@ import zlib
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, MutableMapping
 from contextlib import aclosing, suppress
-from functools import cached_property
+from functools import cached_property, lru_cache
 from types import MappingProxyType
 from typing import NamedTuple, NoReturn
 
@@ -39,6 +39,12 @@ _MAX_DICTIONARY_BYTES = 8192
 
 _MAX_RESIDENT_BYTES = 8192
 """Compressed size above which an object is stored in a file. A typical resource takes less than 1 KiB."""
+
+_MAX_SHARED_BYTES = 8192
+"""Size of an object as JSON, above which every read decodes it again."""
+
+_ZLIB_MEMORY_LEVEL = 4
+"""zlib clears a hash table for each object. It has 4 KiB at this level, and 64 KiB by default."""
 
 _MAX_SMALL_BYTES = 32 * 1024
 """Size of an object as JSON, above which it is in `Reflector.large_sizes`."""
@@ -86,6 +92,14 @@ class _OverflowFile:
         self._free_offsets[extent.capacity].append(extent.offset)
 
 
+@lru_cache(maxsize=32)
+def _decode_shared(data: bytes, dictionary: bytes) -> Object | None:
+    """Decode a small object, or return None. Consecutive reconciles read the same parents and their claims."""
+    decompressor = zlib.decompressobj(zdict=dictionary)
+    text = decompressor.decompress(data, _MAX_SHARED_BYTES)
+    return Object(orjson.loads(text)) if decompressor.eof else None
+
+
 class CompressedStore(MutableMapping[_StoreKey, Object]):
     """Objects by (namespace, name), compressed to save memory. Each read takes tens of microseconds to decode.
 
@@ -102,12 +116,14 @@ class CompressedStore(MutableMapping[_StoreKey, Object]):
         data = self._compressed[key]
         if isinstance(data, _Extent):
             data = self._file.read(data)
+        elif shared := _decode_shared(data, self._dictionary):
+            return shared
         return Object(orjson.loads(zlib.decompressobj(zdict=self._dictionary).decompress(data)))
 
     def __setitem__(self, key: _StoreKey, obj: Object) -> None:
         data = orjson.dumps(obj.raw)
         self._dictionary = self._dictionary or data[:_MAX_DICTIONARY_BYTES]
-        compressor = zlib.compressobj(zlib.Z_BEST_SPEED, zdict=self._dictionary)
+        compressor = zlib.compressobj(zlib.Z_BEST_SPEED, memLevel=_ZLIB_MEMORY_LEVEL, zdict=self._dictionary)
         # Joining copies the parts. zlib cuts them from larger blocks, and keeping them would prevent reuse of the rest.
         data = b"".join((memoryview(compressor.compress(data)), compressor.flush()))
         self._free_extent(key)

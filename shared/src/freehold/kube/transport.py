@@ -12,7 +12,7 @@ import os
 import socket
 import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
-from contextlib import AsyncExitStack, ExitStack, asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from functools import lru_cache
@@ -146,28 +146,46 @@ class RequestLimiter:
         self._lists = asyncio.Semaphore(MAX_LISTS)
         self._tenants: WeakValueDictionary[tuple[float | None, str], asyncio.Semaphore] = WeakValueDictionary()
 
-    @asynccontextmanager
-    async def acquire(self, path: ResourceType, *, listing: bool) -> AsyncIterator[None]:
+    def acquire(self, path: ResourceType, *, listing: bool) -> AbstractAsyncContextManager[None]:
         """Wait until the current task may send a request. `listing` is true for a request for a page of a list."""
+        if path == LEASES:
+            # Waiting could lose the Lease.
+            return nullcontext()
         priority = context.current_priority()
-        async with AsyncExitStack() as stack:
-            # Lease requests are never limited, because waiting could lose the Lease.
-            if path != LEASES and priority.tenant:
-                rank, count = (None, MAX_LISTS_PER_TENANT) if listing else (priority.rank, MAX_REQUESTS_PER_TENANT)
-                tenant_limit = self._tenants.setdefault((rank, priority.tenant), asyncio.Semaphore(count))
-                await stack.enter_async_context(tenant_limit if listing else _expiring_permit(tenant_limit))
-            if path != LEASES and listing:
-                await stack.enter_async_context(self._lists)
+        if not priority.tenant:
+            return self._lists if listing else nullcontext()
+        if listing:
+            return self._acquire_list(priority.tenant)
+        return _ExpiringPermit(self._semaphore(priority.rank, priority.tenant, MAX_REQUESTS_PER_TENANT))
+
+    @asynccontextmanager
+    async def _acquire_list(self, tenant: str) -> AsyncIterator[None]:
+        async with self._semaphore(None, tenant, MAX_LISTS_PER_TENANT), self._lists:
             yield
 
+    def _semaphore(self, rank: float | None, tenant: str, count: int) -> asyncio.Semaphore:
+        return self._tenants.setdefault((rank, tenant), asyncio.Semaphore(count))
 
-@asynccontextmanager
-async def _expiring_permit(semaphore: asyncio.Semaphore) -> AsyncIterator[None]:
-    await semaphore.acquire()
-    with ExitStack() as stack:
-        stack.callback(semaphore.release)
-        stack.callback(asyncio.get_running_loop().call_later(MAX_PERMIT_SECONDS, stack.close).cancel)
-        yield
+
+class _ExpiringPermit:
+    """Holds a semaphore within the context, but for at most `MAX_PERMIT_SECONDS`."""
+
+    def __init__(self, semaphore: asyncio.Semaphore) -> None:
+        self._semaphore = semaphore
+        self._timer: asyncio.TimerHandle | None = None
+
+    async def __aenter__(self) -> None:
+        await self._semaphore.acquire()
+        self._timer = asyncio.get_running_loop().call_later(MAX_PERMIT_SECONDS, self._release)
+
+    async def __aexit__(self, *_: object) -> None:
+        self._release()
+
+    def _release(self) -> None:
+        if self._timer:
+            self._timer.cancel()
+            self._timer = None
+            self._semaphore.release()
 
 
 MAX_REQUEST_ATTEMPTS = 5
@@ -423,6 +441,7 @@ def _is_retryable(method: str, error: ApiError) -> bool:
     return isinstance(error, Unavailable) and (method == "GET" or error.unsent or error.retry_after is not None)
 
 
+@lru_cache(maxsize=256)  # A reconcile sends several requests for its resource and for its claim.
 def build_url(path: ResourceType, namespace: str | None, *names: str | None) -> str:
     """Return the URL path of a collection, an object or a subresource.
 

@@ -38,6 +38,15 @@ def test_content_that_objects_share_is_stored_once() -> None:
     assert len(stored) < 200
 
 
+def test_only_a_small_unchanged_object_is_shared_between_reads() -> None:
+    store, large = CompressedStore(), Object({"spec": {"statement": "x" * 10_000}})
+    store["n", "a"] = TABLE
+    assert store["n", "a"] is store["n", "a"]
+    store["n", "a"] = large
+    assert store["n", "a"] == large
+    assert store["n", "a"] is not store["n", "a"]
+
+
 def _incompressible(number: int) -> Object:
     return Object({"spec": {"statement": hashlib.shake_128(bytes(number)).hexdigest(20_000 + number)}})
 

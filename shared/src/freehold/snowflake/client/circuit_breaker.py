@@ -173,21 +173,20 @@ class CircuitBreakers:
         A caller that started before the change still has the old settings. It gets a throwaway breaker, so its failures
         do not affect the new one.
         """
-        login = settings.without_role()
-        entry = self._entries.get(login.provider)
-        if entry is not None and entry.login == login:
-            if login.as_of < entry.login.as_of:
+        entry = self._entries.get(settings.provider)
+        if entry is not None and entry.login.same_login(settings):
+            if settings.as_of < entry.login.as_of:
                 return entry.breaker
             # A change that keeps the settings, such as an annotation on the Secret, requests a retry.
-            if login.revision == entry.login.revision or entry.breaker.state is BreakerState.CLOSED:
-                entry.login = login
+            if settings.revision == entry.login.revision or entry.breaker.state is BreakerState.CLOSED:
+                entry.login = settings
                 return entry.breaker
-        if entry is not None and login.as_of < entry.login.as_of:
+        if entry is not None and settings.as_of < entry.login.as_of:
             return CircuitBreaker(lambda: None, self._clock, self._random)
-        breaker = CircuitBreaker(partial(self._notify, login.provider), self._clock, self._random)
-        self._entries[login.provider] = _BreakerEntry(login, breaker)
+        breaker = CircuitBreaker(partial(self._notify, settings.provider), self._clock, self._random)
+        self._entries[settings.provider] = _BreakerEntry(settings, breaker)
         if entry is not None and entry.breaker.open_reason:
-            self._notify(login.provider)
+            self._notify(settings.provider)
         return breaker
 
     def open_reason(self, provider: str) -> str | None:

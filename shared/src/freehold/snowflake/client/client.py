@@ -127,6 +127,7 @@ class SnowflakeClient:
         login_guard: Serializes logins. The default only knows about the logins of this client.
         rate_limiter: Unlimited by default.
         fence: Called immediately before every statement. Raises to prevent sending it.
+        fetch_status: See `Connection`. Fetching that row takes a quarter of the driver's CPU time for a write.
         clock: Returns monotonic seconds.
     """
 
@@ -141,6 +142,7 @@ class SnowflakeClient:
         login_guard: LoginGuard | None = None,
         rate_limiter: StatementLimiter | None = None,
         fence: Callable[[], None] = lambda: None,
+        fetch_status: bool = True,
         clock: Callable[[], float] = monotonic,
     ) -> None:
         self._installation = installation
@@ -148,6 +150,7 @@ class SnowflakeClient:
         self._login_guard = login_guard or LoginGuard()
         self._rate_limiter = rate_limiter or NoopLimiter()
         self._fence = fence
+        self._fetch_status = fetch_status
         self._clock = clock
         self._pool = SessionPool(
             self._open_session, capacity=_POOL_CAPACITY, idle_seconds=_SESSION_IDLE_SECONDS, clock=clock
@@ -638,7 +641,8 @@ class SnowflakeClient:
         connection = await Connection.open(settings, tag, timeout)
         if self._finds_storage and is_first and await connection.find_storage():
             await connection.close()
-            return await Connection.open(settings, tag, timeout)
+            connection = await Connection.open(settings, tag, timeout)
+        connection.fetch_status = self._fetch_status
         return connection
 
     def _effective_timeout(self, settings: ConnectionSettings, timeout: timedelta) -> timedelta:

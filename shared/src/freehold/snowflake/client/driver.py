@@ -6,6 +6,7 @@ Observed with snowflake-connector-python 5.2, a thin Python layer over a Rust co
 - `execute(timeout=...)` has no effect.
 - Canceling the task that awaits a statement aborts the statement on the server.
 - A cursor that is shared by two tasks loses results.
+- The blocking API takes about 40% less CPU time for a statement, but canceling its caller would not abort one.
 - A dead session still reports itself as open and valid.
 """
 
@@ -215,6 +216,8 @@ LOGIN_TIMEOUT = timedelta(seconds=60)
 LOGOUT_TIMEOUT_SECONDS = 5
 """Time limit of a logout, which is best effort."""
 
+WRITE_VERBS = ("ALTER ", "COMMENT ", "CREATE ", "DROP ", "GRANT ", "REVOKE ", "UNDROP ")
+
 _CONNECTION_LOST_NUMBERS = frozenset({250001, 250002})
 """Driver error numbers for a lost connection. The server never sends them."""
 
@@ -284,6 +287,7 @@ class Connection:
     Attributes:
         lost: True once the session has ended.
         oauth_issuer: Issuer of the External OAuth token of the login. Empty for other logins.
+        fetch_status: If False, a write that returns only a message, such as "Role R successfully created", has no rows.
     """
 
     def __init__(
@@ -295,6 +299,7 @@ class Connection:
         self._storage = storage
         self.lost = False
         self.oauth_issuer = ""
+        self.fetch_status = True
 
     @classmethod
     async def open(cls, settings: ConnectionSettings, query_tag: str, statement_timeout: timedelta) -> Self:
@@ -364,7 +369,8 @@ class Connection:
             async with asyncio.timeout(client_timeout):
                 await cursor.execute(statement.text, _statement_params=parameters or None)
                 names = [column.name.lower() for column in cursor.description or ()]
-                rows = await cursor.fetchall()
+                is_status = names == ["status"] and statement.text.startswith(WRITE_VERBS)
+                rows = await cursor.fetchall() if self.fetch_status or not is_status else []
         except TimeoutError:
             raise OutcomeUnknown(
                 f"no response within {client_timeout:g} seconds; the statement was aborted",
@@ -428,7 +434,9 @@ def _convert_row(names: list[str], values: tuple[Any, ...]) -> Row:
 def _convert_timestamp(value: datetime) -> datetime:
     """Convert a timestamp to UTC and truncate it to milliseconds, so that it is comparable with created_on."""
     aware = value if value.tzinfo else value.replace(tzinfo=UTC)
-    return aware.astimezone(UTC).replace(microsecond=aware.microsecond // 1000 * 1000)
+    if excess := aware.microsecond % 1000:
+        aware = aware.replace(microsecond=aware.microsecond - excess)
+    return aware.astimezone(UTC)
 
 
 def _is_connection_lost(error: errors.Error) -> bool:

@@ -28,7 +28,7 @@ from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
-from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.driver import WRITE_VERBS, StatementResult
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
     NO_WAREHOUSE_NUMBERS,
@@ -53,8 +53,6 @@ SLOW_GRANTEE_SECONDS = 900.0
 
 _MAX_LOGGED_TOKENS = 2000
 """More than fit in a log line. Masking a whole statement of 1 MB would block the event loop."""
-
-_WRITE_VERBS = ("ALTER ", "COMMENT ", "CREATE ", "DROP ", "GRANT ", "REVOKE ", "UNDROP ")
 
 Statement = tuple[Sql, QueryTag | None]
 """A statement with its tag."""
@@ -190,7 +188,7 @@ class Executor:
     async def _send_read(
         self, session: Session, settings: ConnectionSettings, query: Sql, tag: QueryTag | None
     ) -> StatementResult:
-        if query.text.startswith(_WRITE_VERBS):
+        if query.text.startswith(WRITE_VERBS):
             raise TypeError(f"a write must be sent with `execute` and a WriteTag: {query}")
         tag_text = tag.render(self._installation, settings.query_tag) if tag else None
         return await session.connection.execute(query, tag_text, None)

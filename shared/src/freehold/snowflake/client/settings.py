@@ -142,7 +142,7 @@ class ConnectionSettings:
 
     def same_login(self, other: Self) -> bool:
         """Return True if the settings differ at most in role and context."""
-        return self.without_role() == other.without_role()
+        return self == other or self.without_role() == other.without_role()
 
 
 def build_connection_settings(

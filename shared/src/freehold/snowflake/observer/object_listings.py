@@ -46,6 +46,9 @@ _MAX_TRACKED = 4096
 _MIN_REQUESTS = {1: 8, 2: 3}
 """The number of databases, and of schemas, from which one listing of their parent is cheaper than one for each."""
 
+_PAGINATED_TYPES = frozenset(each.object_type for each in KINDS.values() if each.show.paginated)
+"""These types fail beyond the row limit unless SHOW has a LIMIT. The others are cut silently."""
+
 LISTED_IN_ACCOUNT = frozenset({"SCHEMA", "TABLE", "VIEW"})
 """The types that levels need. Their SHOW takes IN ACCOUNT and LIMIT, and returns `database_name`."""
 
@@ -205,8 +208,7 @@ async def list_objects(observer: Observer, scope: ObjectScope, not_before: float
         InvalidName: The full name of an object cannot be determined.
         SnowflakeError: Of class MISSING if the container is absent or invisible.
     """
-    # These types fail beyond the row limit unless SHOW has a LIMIT. The others are cut silently.
-    paginated = any(each.show.paginated and each.object_type == scope.type.keyword for each in KINDS.values())
+    paginated = scope.type.keyword in _PAGINATED_TYPES
     first = sql.sql("{show} LIMIT {rows}", show=scope.query(), rows=sql.number(SHOW_ROW_LIMIT))
     query = first if paginated else scope.query()
     objects: dict[Name, Row] = {}

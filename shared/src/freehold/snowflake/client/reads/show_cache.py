@@ -149,7 +149,7 @@ class _ResultBuilder:
         for row in page:
             name = row.get(self._scope.name_column)
             self._columns = self._columns or tuple(row)
-            values = tuple(self._intern(row.get(column)) for column in self._columns)
+            values = self._compact(row)
             if not isinstance(name, str):
                 # The row still counts toward the limit at which a result is cut.
                 self._rows.setdefault(None, []).append(values)
@@ -166,8 +166,10 @@ class _ResultBuilder:
             started_at, self.size, self._columns, {name: tuple(rows) for name, rows in self._rows.items()}
         )
 
-    def _intern(self, value: object) -> object:
-        return self._strings.setdefault(value, value) if isinstance(value, str) else value
+    def _compact(self, row: Row) -> _RowValues:
+        shared = self._strings.setdefault
+        values = [shared(each, each) if isinstance(each, str) else each for each in map(row.get, self._columns)]
+        return tuple(values)
 
 
 class SharedTask(Generic[T]):

@@ -63,8 +63,8 @@ DURATION = Histogram(
 )
 CLAIMS = Counter(
     "freehold_admission_claims",
-    "Claims requested during admission, by outcome (created, taken, kept, transfer_pending, denied, undecided). "
-    "Excludes dry runs.",
+    "Claims requested during admission, by outcome (created, taken, kept, inherited, transfer_pending, denied, "
+    "undecided). Excludes dry runs.",
     ["outcome"],
     registry=REGISTRY,
 )

@@ -292,7 +292,10 @@ class ClaimIndex:
 def _set_member(index: dict[_K, set[str]], key: _K, name: str, *, exists: bool) -> None:
     """Add a name to the set of a key, or remove it. No empty set is kept."""
     names = index.setdefault(key, set())
-    (names.add if exists else names.discard)(name)
+    if exists:
+        names.add(name)
+    else:
+        names.discard(name)
     if not names:
         del index[key]
 

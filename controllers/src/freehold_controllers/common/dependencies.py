@@ -57,9 +57,9 @@ class DependencyTracker:
 
         `any_status_change` also enqueues on every status change, and applies to all dependencies of `key`.
         """
-        entry = self._by_dependency.get(dependency) or self._by_dependency.setdefault(
-            dependency, _Dependency(dependency)
-        )
+        entry = self._by_dependency.get(dependency)
+        if entry is None:
+            entry = self._by_dependency[dependency] = _Dependency(dependency)
         if key not in entry.dependents:
             entry.dependents.add(key)
             self._by_dependent.setdefault(key, []).append(entry)

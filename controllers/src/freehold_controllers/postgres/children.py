@@ -67,13 +67,11 @@ class OwnershipStrategy:
 
     Attributes:
         check: Determines who owns the object.
-        adopt_patch: Builds the merge patch that adopts an unowned object.
-        repair_patch: Builds the merge patch that adds missing owner references, or returns None if none are missing.
+        owner: The resource that adopts an unowned object, and that an owned one must reference.
     """
 
     check: Callable[[Object], OwnershipCheck]
-    adopt_patch: Callable[[Object], dict[str, Any]]
-    repair_patch: Callable[[Object], dict[str, Any] | None]
+    owner: ChildOwner
 
 
 def cluster_ownership(
@@ -88,18 +86,13 @@ def cluster_ownership(
             adopt=adopt,
             restore_pending=restore_pending,
         ),
-        partial(ownership.adopt_child_patch, owner=owner),
-        partial(ownership.repair_owner_patch, owner=owner),
+        owner,
     )
 
 
 def child_ownership(owner: ChildOwner) -> OwnershipStrategy:
     """Return the strategy for all other child objects."""
-    return OwnershipStrategy(
-        partial(ownership.check_child_ownership, owner=owner),
-        partial(ownership.adopt_child_patch, owner=owner),
-        partial(ownership.repair_owner_patch, owner=owner),
-    )
+    return OwnershipStrategy(partial(ownership.check_child_ownership, owner=owner), owner)
 
 
 class ChildClient:
@@ -183,12 +176,14 @@ class ChildClient:
                 "Terminating", f"{resource_type.kind} {live.name} is being deleted; wait until it is gone"
             )
         if check.ownership is not Ownership.OWNED:
-            live, operation = await self.patch(resource_type, live, strategy.adopt_patch(live)), OperationResult.ADOPTED
-        elif references := strategy.repair_patch(live):
+            live = await self.patch(resource_type, live, ownership.adopt_child_patch(live, strategy.owner))
+            operation = OperationResult.ADOPTED
+        elif references := ownership.repair_owner_patch(live, strategy.owner):
             live = await self.patch(resource_type, live, references)
         if patch := build_merge_patch(fields, desired, live):
             live = await self.patch(resource_type, live, patch)
-            operation = OperationResult.UPDATED if operation is OperationResult.UNCHANGED else operation
+            if operation is OperationResult.UNCHANGED:
+                operation = OperationResult.UPDATED
         return EnsureResult(live, operation)
 
     async def patch(self, resource_type: ResourceType, live: Object, patch: Mapping[str, Any]) -> Object:

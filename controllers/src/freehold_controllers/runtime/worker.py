@@ -149,7 +149,7 @@ async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, 
         span.set_attribute("freehold.result", outcome)
     _RECONCILES.labels(key.kind, outcome).inc()
     match result:
-        case Result(resync=False):
+        case Result(resync=False) | Forget():
             queue.done(key)
         case Result():
             interval = result.interval or resync
@@ -162,8 +162,6 @@ async def _process_item(item: WorkItem, queue: WorkQueue, reconcile: Reconcile, 
             queue.done(key, requeue_after=result.delay.total_seconds(), priority=Priority.RETRY)
         case PauseGroup():
             queue.park(key, result.retry_in.total_seconds())
-        case Forget():
-            queue.done(key)
         case _Failed():
             queue.failed(key, cause=result.cause, prior_failures=result.prior_failures, retry_early=result.retry_early)
 

@@ -27,6 +27,7 @@ from freehold.snowflake.client.rate_limiter import (
 )
 from freehold.snowflake.client.rate_shares import DemandReport, RateShares, is_increase_waiting, is_peer_waiting
 from freehold.snowflake.provider.config import RateLimitSettings
+from freehold.snowflake.registry.declaration import account_key
 from freehold_controllers.runtime.watches import ReconcileRequest
 
 
@@ -65,7 +66,7 @@ class AccountRateLimits:
 
 def _limits_by_key(config: Object | None) -> dict[str, RateLimitSettings | None]:
     """Return the keys of the rate limiter that a verified ProviderConfig uses, each with the limits that it sets."""
-    if config is None or not (account := (config.status.get("account") or {}).get("key")):
+    if config is None or not (account := account_key(config)):
         return {}
     limits = _parse_rate_limit(config)
     if limits is None or not (limits.per_account or limits.per_controller):

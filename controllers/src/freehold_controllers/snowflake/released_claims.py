@@ -93,7 +93,9 @@ class ReleasedClaimCollector:
                 configs[account["key"], config.namespace].append(config)
         await self._remove_rules([config for each in configs.values() for config in each])
         due = [key for key, each in configs.items() if self._start_round(key, each, self._deep_interval(each))]
-        released = await self.deps.store.list_by_phase("Released") if due else ()
+        if not due:
+            return
+        released = await self.deps.store.list_by_phase("Released")
         claims = [each for each in released if self._is_managed(each) and not each.spec.grant]
         for account, namespace in due:
             in_account = (each for each in claims if each.spec.identity.account.key == account)
@@ -144,10 +146,12 @@ class ReleasedClaimCollector:
 
     async def _collect(self, claims: Sequence[Claim], configs: Sequence[Object]) -> None:
         """Observe the objects of one account with one role after another, until each is found or proved to be gone."""
+        if not claims:
+            return
         # Neighbors follow one another, so that one SHOW covers their schema.
         unsettled = {each.name: each for each in sorted(claims, key=lambda claim: claim.spec.identity.fqn)}
         roles, not_before = set[str](), self.clock()
-        for config in configs if claims else ():
+        for config in configs:
             tag = QueryTag(kind=config.kind, namespace=config.namespace, name=config.name, uid=config.uid)
             try:
                 login = await self.deps.connector.login(config.key, config.namespace, config.name)

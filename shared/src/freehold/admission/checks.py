@@ -134,14 +134,14 @@ def fields_renderable(subject: SnowflakeSubject) -> Iterator[Finding]:
             yield error(Cause.INVALID, message, tolerable=True)
 
 
-def is_applied(old: Subject[Any, Any]) -> bool:
+def was_accepted(old: Subject[Any, Any]) -> bool:
     """Return False if the controller has refused the old spec, so that the object does not match it."""
     return all(each.type != STALLED for each in get_conditions(old.resource))
 
 
 def changes_effective(new: SnowflakeSubject, old: SnowflakeSubject) -> Iterator[Finding]:
     """Warn about changes that have no effect on an existing object."""
-    if is_applied(old) and is_comparable(new, old):
+    if was_accepted(old) and is_comparable(new, old):
         yield from map(warning, diff.no_op_changes(new.kind, old.spec, new.spec, new.item_diffs))
 
 

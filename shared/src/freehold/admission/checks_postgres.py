@@ -92,9 +92,9 @@ async def cluster_update_allowed(new: CustomSubject, old: CustomSubject) -> Asyn
 
 async def cluster_warnings(subject: CustomSubject) -> AsyncIterator[Finding]:
     """Warn about merged settings that are valid but probably wrong."""
-    merged = await _merge(subject, subject.spec)
-    for each in effective.effective_warnings(merged) if merged else ():
-        yield warning(each)
+    if merged := await _merge(subject, subject.spec):
+        for each in effective.effective_warnings(merged):
+            yield warning(each)
 
 
 async def namespace_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:

@@ -117,7 +117,9 @@ async def adds_claims(subject: Subject[Any, Any]) -> bool:
 
 
 async def _added(subject: Subject[Any, Any]) -> _Added:
-    return await (_added_by_custom_kind if isinstance(subject.kind, CustomKind) else _added_by_snowflake_kind)(subject)
+    if isinstance(subject.kind, CustomKind):
+        return await _added_by_custom_kind(subject)
+    return await _added_by_snowflake_kind(subject)
 
 
 async def _added_by_snowflake_kind(subject: SnowflakeSubject) -> _Added:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from typing import Any
 
-from freehold.admission.checks import is_applied, is_comparable
+from freehold.admission.checks import is_comparable, was_accepted
 from freehold.admission.claim import Claims, claimed_identities
 from freehold.admission.identity import object_exists, owned_claim
 from freehold.admission.result import Finding, warning
@@ -22,7 +22,7 @@ from freehold.snowflake.planner import diff, hashes, validation
 
 async def change_confirmed(new: SnowflakeSubject, old: SnowflakeSubject, claims: Claims) -> AsyncIterator[Finding]:
     """Warn about a recreation, and about a change with a cost that is not confirmed."""
-    if not is_applied(old) or not is_comparable(new, old):
+    if not was_accepted(old) or not is_comparable(new, old):
         return
     kind = new.kind
     if recreating := await _recreate_errors(new, old):

@@ -275,11 +275,11 @@ async def references_allowed(subject: SnowflakeSubject) -> AsyncIterator[Finding
     owners = OwnerLookup(subject.get, provider.account.key, subject.namespace)
     for reference, verb in references:
         # A parent's reference was allowed for the parent, whose object is in that container.
-        answer = await _reference_answer(subject, owners, reference, verb or "createIn")
+        needed: Verb = verb or "createIn"
+        answer = await _reference_answer(subject, owners, reference, needed)
         if answer.consent is Consent.UNCLAIMED and provider.namespace != subject.namespace:
             continue
         if answer.consent is not Consent.GIVEN:
-            needed = verb or "createIn"
             message = (
                 f"spec.{reference.field}: {reference.display_name} does not exist, or its spec.access does not allow "
                 f"{needed} to namespace {subject.namespace}."

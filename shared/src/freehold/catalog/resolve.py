@@ -252,7 +252,10 @@ async def resolve_holder(claim: Claim, get: ResourceGetter) -> HolderState:
         return HolderState()
     if resource is None:
         return HolderState(exists=False)
-    resolves = await (_reserves if claim.spec.reservation else resolves_to)(resource, claim.spec.identity.identity, get)
+    if claim.spec.reservation:
+        resolves = await _reserves(resource, claim.spec.identity.identity, get)
+    else:
+        resolves = await resolves_to(resource, claim.spec.identity.identity, get)
     uses_provider = issubclass(kind.resource.spec, SnowflakeSpec)
     if uses_provider and not claim.spec.may_own_object and await is_namespace_denied(resource, get):
         # The holder cannot create the object, so it must not keep the name from those who can.

@@ -121,11 +121,9 @@ async def acquire(
     """Acquire one claim. `requested` comes from `new_claim`, with the requester as holder."""
     existing = requested
     for _ in range(MAX_ACQUIRE_ATTEMPTS):
-        try:
-            if not dry_run:
+        if not dry_run:
+            with suppress(AlreadyExists):
                 return Acquired(await store.create(requested), AcquireMode.CREATED)
-        except AlreadyExists:
-            pass
         current = await store.read(requested.name)
         if current is None:
             if dry_run:

@@ -95,7 +95,7 @@ class CnpgCluster:
 
     def is_role_applied(self, role: str, secret: Object) -> bool:
         """Return True if CloudNativePG has reconciled the role with the current version of its Secret."""
-        by_status = (self.live.status.get("managedRolesStatus") or {}).get("byStatus") or {}
+        by_status = self._reported.get("byStatus") or {}
         return role in (by_status.get("reconciled") or ()) and self._is_password_applied(role, secret)
 
     def is_role_idle(self, role: str, secret: Object) -> bool:
@@ -104,12 +104,11 @@ class CnpgCluster:
         It then does nothing until the Cluster changes, even if the role was dropped, or is still reported as pending
         after a change of its memberships.
         """
-        failed = (self.live.status.get("managedRolesStatus") or {}).get("cannotReconcile") or {}
+        failed = self._reported.get("cannotReconcile") or {}
         return not failed.get(role) and self._is_password_applied(role, secret)
 
     def _is_password_applied(self, role: str, secret: Object) -> bool:
-        status = self.live.status.get("managedRolesStatus") or {}
-        version = ((status.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
+        version = ((self._reported.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
         return self.listed_secret(role) == secret.name and version == secret.resource_version
 
     def is_login_disabled(self, role: str) -> bool:
@@ -126,7 +125,7 @@ class CnpgCluster:
         return self._applied_transaction(role) == transaction_id
 
     def _applied_transaction(self, role: str) -> int | None:
-        applied = ((self.live.status.get("managedRolesStatus") or {}).get("passwordStatus") or {}).get(role) or {}
+        applied = (self._reported.get("passwordStatus") or {}).get(role) or {}
         return applied.get("transactionID")
 
     def role_error(self, role: str) -> str:
@@ -135,7 +134,7 @@ class CnpgCluster:
         An unreadable Secret does not count. It is normal for a new role, until the operator has given the instances
         access to the Secret.
         """
-        errors = (self.live.status.get("managedRolesStatus") or {}).get("cannotReconcile") or {}
+        errors = self._reported.get("cannotReconcile") or {}
         return "; ".join(each for each in errors.get(role) or () if "failed to get password secret" not in each)
 
     async def request_role_check(self, token: str) -> None:
@@ -144,16 +143,14 @@ class CnpgCluster:
         It does so only when the Cluster changes. Raise `ReconcileError` if the write is denied.
         """
         if self.live.annotations.get(ROLE_CHECK_ANNOTATION) != token:
-            patch = {
-                "metadata": {**metadata_patch(self.live)["metadata"], "annotations": {ROLE_CHECK_ANNOTATION: token}}
-            }
+            patch = metadata_patch(self.live, annotations={ROLE_CHECK_ANNOTATION: token})
             with translate_write_errors("the managed roles"):
                 self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
 
     def role_facts(self) -> Iterator[tuple[str, object]]:
         """Yield (role, value) for each entry that the Cluster's spec and status have for a role."""
         yield from ((str(each.get("name")), each) for each in self._roles)
-        status = self.live.status.get("managedRolesStatus") or {}
+        status = self._reported
         for state, roles in sorted((status.get("byStatus") or {}).items()):
             yield from ((role, state) for role in roles or ())
         for part in ("passwordStatus", "cannotReconcile"):
@@ -172,6 +169,10 @@ class CnpgCluster:
         if patch := merged.build_patch(self.live):
             with translate_write_errors("the managed roles"):
                 self.live = await self.children.patch(CNPG_CLUSTERS, self.live, patch)
+
+    @property
+    def _reported(self) -> Mapping[str, Any]:
+        return self.live.status.get("managedRolesStatus") or {}
 
     @property
     def _roles(self) -> Sequence[Mapping[str, Any]]:

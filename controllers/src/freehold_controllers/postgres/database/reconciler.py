@@ -193,7 +193,10 @@ def _isolate_errors(resource: DatabaseResource, failed: dict[DatabaseResource, A
 
 async def _prepare(resource: DatabaseResource) -> None:
     cluster, deps = resource.cluster, resource.cluster.deps
-    await (resource.claims.load_all() if resource.resource.deleting else resource.claims.load(resource.named_keys))
+    if resource.resource.deleting:
+        await resource.claims.load_all()
+    else:
+        await resource.claims.load(resource.named_keys)
     if await _exclude(resource):
         return
     try:

@@ -25,11 +25,11 @@ async def reconcile_secrets(database: DatabaseContext, entry: DatabaseDefinition
     for declared in entry.role_secrets:
         # A later role may give up the name that this one waits for.
         try:
-            database.secrets[declared.role] = source = await (
-                _use_external_secret(database, declared, declared.external.name)
-                if declared.external
-                else _ensure_generated_secret(database, declared)
-            )
+            if declared.external:
+                source = await _use_external_secret(database, declared, declared.external.name)
+            else:
+                source = await _ensure_generated_secret(database, declared)
+            database.secrets[declared.role] = source
             await _ensure_application_secret(database, declared, source)
         except ReconcileError as error:
             errors.append(error)
@@ -137,4 +137,7 @@ async def _remove_child(
 ) -> None:
     children = database.cluster.children
     if patch := ownership.retain_patch(live, database.owner):
-        await (children.patch(resource_type, live, patch) if retained else children.delete(resource_type, live))
+        if retained:
+            await children.patch(resource_type, live, patch)
+        else:
+            await children.delete(resource_type, live)

@@ -19,6 +19,7 @@ from freehold.audit.write_tag import WriteCause, WriteTag
 from freehold.custom_kind import KUBERNETES_ACCOUNT_KEY
 from freehold.kube.conditions import is_applied
 from freehold.kube.errors import AlreadyExists, Conflict, Forbidden, Invalid, NotFound
+from freehold.kube.getter import live_getter
 from freehold.kube.objects import SECRETS, Key, Object
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.custom import field_export
@@ -235,10 +236,7 @@ class _ExportTarget:
             raise self._forbidden_error(error) from error
 
     async def _get(self) -> Object | None:
-        try:
-            return await self._kube.get(self._path, self._to.name, self._namespace)
-        except NotFound:
-            return None
+        return await live_getter(self._kube)(self._path, self._namespace, self._to.name)
 
     async def _create(self) -> Object:
         """Create the empty object. Only a successful create proves that Freehold may delete it later."""

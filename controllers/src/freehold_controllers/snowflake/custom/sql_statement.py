@@ -310,7 +310,7 @@ class SQLStatementReconciler(CustomReconciler):
             raise ReconcileError(
                 Reason.OBSERVE_ONLY, "spec.observe does not match, and managementPolicies.observeOnly is true"
             )
-        await ctx.status.report_ready("spec.observe matches", drift="", **_status_fields(login, effect))
+        await ctx.status.report_ready("spec.observe matches", **_status_fields(login, effect))
 
     async def _converge(
         self,

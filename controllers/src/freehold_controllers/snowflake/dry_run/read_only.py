@@ -37,8 +37,9 @@ class ReadOnlyReconciler(ManagedReconciler):
         if any(each.reason in (Reason.ADOPTED, Reason.CLAIM_TRANSFERRED) for each in events):
             raise _read_only("ownership of the object is not recorded")
         if outcome.writer:
-            for each in (each for each in events if each.type == "Warning"):
-                ctx.writer.record_event(each.reason, each.message, type_="Warning")
+            for each in events:
+                if each.type == "Warning":
+                    ctx.writer.record_event(each.reason, each.message, type_="Warning")
             await ctx.writer.write_status_of(outcome.writer)
 
     async def finalize_steps(self, ctx: ReconcileContext) -> None:

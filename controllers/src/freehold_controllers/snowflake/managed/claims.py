@@ -161,14 +161,16 @@ async def outdated_access(deps: Dependencies, resource: Object) -> list[ClaimHan
 
     Consent must be given and withdrawn even while the owner is paused or cannot log in.
     """
-    kind, claims = KINDS[resource.kind], deps.reflectors[CLAIM.kind].store
-    holder = Holder.of(kind.resource.path, resource)
+    if KINDS[resource.kind].has_bindings:
+        return []
+    holder, claims = as_holder(resource), deps.reflectors[CLAIM.kind].store
     handles = []
-    for name in () if kind.has_bindings else deps.claim_index.held_by(holder):
+    for name in deps.claim_index.held_by(holder):
         stored = claims.get(("", name))
         if (stored.spec.get("access") if stored else None) != resource.spec.get("access"):
             claim = await deps.store.read(name)
-            handles += [ClaimHandle(deps.store, claim)] if claim and claim.spec.holder.is_same(holder) else []
+            if claim and claim.spec.holder.is_same(holder):
+                handles.append(ClaimHandle(deps.store, claim))
     return handles
 
 
@@ -184,8 +186,10 @@ async def acquire_one(deps: Dependencies, managed: Claimant, requested: Claim) -
 async def _prune_claims(deps: Dependencies, identities: Sequence[Identity], held: Sequence[Claim]) -> Sequence[Claim]:
     """Release the unused claims and return the stale bindings to revoke. Raise if the identity has changed."""
     stale = find_stale_claims(held, identities)
-    for claim in stale.pinned:
-        raise ReconcileError(Reason.IDENTITY_CHANGED, conflicts.identity_changed_message(claim, identities[0]))
+    if stale.pinned:
+        raise ReconcileError(
+            Reason.IDENTITY_CHANGED, conflicts.identity_changed_message(stale.pinned[0], identities[0])
+        )
     await release_unused(deps, stale.unused)
     return stale.bound
 

@@ -357,8 +357,7 @@ class Dependencies(CommonDependencies):
         configs, namespace = self.protected_configs(managed), managed.object.namespace
         if not with_own and namespace not in self.platform_namespaces:
             configs = [each for each in configs if each.namespace != namespace]
-        statuses = (each.status for each in configs)
-        in_account = (each for each in statuses if (each.get("account") or {}).get("key") == account)
+        in_account = (each.status for each in configs if account_key(each) == account)
         return frozenset((each["user"], each["role"]) for each in in_account if each.get("user") and each.get("role"))
 
     def account_key_of(self, resource: Object) -> str:

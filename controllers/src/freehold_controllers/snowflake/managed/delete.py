@@ -65,7 +65,7 @@ from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.snowflake.deletion_order import DeletionOrder, blocked_by_predecessor, wait_limit
 from freehold_controllers.snowflake.managed import drop
 from freehold_controllers.snowflake.managed.claims import find_keep_access_denial, release_reservations, release_unused
-from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource
+from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, as_holder
 from freehold_controllers.snowflake.managed.errors import try_all
 from freehold_controllers.snowflake.managed.handlers.interface import Handler, ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.removal import (
@@ -365,7 +365,8 @@ async def removed_at(deps: Dependencies, managed: ManagedResource, handle: Claim
     """Return when the resource was deleted or the binding left its spec. The first call records the latter."""
     since = handle.spec.withdrawn_at or managed.object.deleted
     if since is None:
-        await handle.update(withdrawn_at=(since := deps.now))
+        since = deps.now
+        await handle.update(withdrawn_at=since)
     return since
 
 
@@ -427,7 +428,7 @@ async def _has_other_object(deps: Dependencies, managed: ManagedResource, resour
     if managed.kind.transfer:
         # The ownership of all objects has a claim for each object.
         return False
-    held = await deps.store.list_by_holder(Holder.of(managed.kind.resource.path, resource))
+    held = await deps.store.list_by_holder(as_holder(resource))
     if managed.kind.has_bindings and not managed.kind.renamable:
         return bool(find_stale_claims(held, [identity]).pinned)
     declared = identity.with_name(resource.spec.get("name", identity.own_name))
@@ -462,7 +463,7 @@ async def _as_successor(deps: Dependencies, managed: ManagedResource, key: Key, 
     if (declares := await resolves_to(resource, identity, deps.store.get)) is None:
         message = f"{key} may take over {identity.fqn}, but its ProviderConfig has not logged in yet"
         raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message)
-    return Holder.of(kind.resource.path, resource) if declares else None
+    return as_holder(resource) if declares else None
 
 
 async def _find_transfer_target(

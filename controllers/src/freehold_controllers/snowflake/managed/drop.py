@@ -514,7 +514,8 @@ async def reserve_drops(
         if hourly_drop_limit(config) is None:
             return None, wanted
         if not (count := allowed_drops(config, now, wanted)):
-            raise_if_blocked(check_drop_limit(config, now) if required else None)
+            if required:
+                raise_if_blocked(check_drop_limit(config, now))
             return None, 0
         try:
             await _write_recent_drops(deps, config, [*recent_drops(config, now), *[now] * count])

@@ -50,6 +50,7 @@ from freehold_controllers.snowflake.managed.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.context import (
     Dependencies,
     ManagedResource,
+    as_holder,
     reconcile_request,
 )
 from freehold_controllers.snowflake.managed.errors import message_for
@@ -375,10 +376,9 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
 
 def list_from_other_namespaces(deps: Dependencies, resource: Object) -> list[str] | None:
     """Return the `status.fromOtherNamespaces` of a resource according to the cache. Bindings come first."""
-    kind = KINDS[resource.kind]
-    if kind.has_bindings:
+    if KINDS[resource.kind].has_bindings:
         return None
-    found = deps.claim_index.from_other_namespaces(Holder.of(kind.resource.path, resource))
+    found = deps.claim_index.from_other_namespaces(as_holder(resource))
     items = []
     for identity in sorted(found, key=lambda each: (bool(each.parts), each.fqn))[:_MAX_LISTED_ITEMS]:
         name = f"{identity.namespace_class} {identity.fqn}" if identity.parts else identity.fqn

@@ -130,9 +130,10 @@ class RegistryGuard:
 
     def find(self, account: str, dependent: Key | None = None) -> Declaration | None:
         """Return the registry of an account, or None. `dependent` is enqueued when a declaration changes."""
-        for each in self.declarations if dependent else ():
-            if dependent and each.account in (account, ""):
-                self.tracker.track(dependent, each.config.key)
+        if dependent:
+            for each in self.declarations:
+                if each.account in (account, ""):
+                    self.tracker.track(dependent, each.config.key)
         found = find_registry(self.configs.values(), self.options.namespaces, account)
         if isinstance(found, Blocked):
             raise RegistryRefused(found)

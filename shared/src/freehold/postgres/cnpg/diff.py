@@ -176,14 +176,13 @@ class NamedItem:
 
 @dataclass(frozen=True, slots=True)
 class KeyedList:
-    """An unordered list in which we manage all items, identified by the field `key`."""
+    """An unordered list in which we manage all items, identified by their names."""
 
     fields: Struct
-    key: str = "name"
 
     def patch(self, desired: Any, live: Any) -> Any:
-        ours = {each[self.key]: each for each in desired or ()}
-        current = {each.get(self.key): each for each in live or ()}
+        ours = {each["name"]: each for each in desired or ()}
+        current = {each.get("name"): each for each in live or ()}
         if ours.keys() == current.keys() and all(
             self.fields.patch(each, current[name]) is UNCHANGED for name, each in ours.items()
         ):

@@ -340,9 +340,9 @@ class CatalogObject:
         """True if a database is as it was created: closed to all but superusers, and without any grant."""
         return self.connection_limit == 0 and self.default_privileges
 
-    def uid(self, cluster_uid: str) -> str:
+    def uid(self, data_id: str) -> str:
         """Return the identifier that a claim stores as proof of ownership."""
-        return f"{cluster_uid}/{self.oid}"
+        return f"{data_id}/{self.oid}"
 
 
 CatalogObjects = Mapping[tuple[str, str], CatalogObject]
@@ -365,10 +365,10 @@ def postgres_record(claim: ClaimSpec | None) -> PostgresRecord:
     return claim.postgres if claim and claim.postgres else PostgresRecord()
 
 
-def has_proof_in_cluster(claim: ClaimSpec, cluster_uid: str) -> bool:
-    """Return True if the claim proves ownership of a database or role in the provisioner's cluster with this UID."""
+def has_proof_in_cluster(claim: ClaimSpec, data_id: str) -> bool:
+    """Return True if the claim proves ownership of a database or role in the cluster data with this ID."""
     proof = postgres_record(claim).proof
-    return proof is not None and proof.uid.startswith(f"{cluster_uid}/")
+    return proof is not None and proof.uid.startswith(f"{data_id}/")
 
 
 ATTEMPT_DEADLINE = timedelta(minutes=15)
@@ -381,17 +381,17 @@ def is_attempt_current(record: PostgresRecord, now: datetime) -> bool:
 
 
 def classify_ownership(
-    claim: ClaimSpec | None, observed: CatalogObject | None, cluster_uid: str, *, requested: bool
+    claim: ClaimSpec | None, observed: CatalogObject | None, data_id: str, *, requested: bool
 ) -> OwnershipState:
-    """Return the ownership state of a database or role. Proof from another provisioner's cluster is ignored.
+    """Return the ownership state of a database or role. A proof with another `data_id` is ignored.
 
     `requested` means that the provisioner appears to have created the object at our request.
     """
     record = postgres_record(claim)
-    was_owned = claim is not None and has_proof_in_cluster(claim, cluster_uid)
+    was_owned = claim is not None and has_proof_in_cluster(claim, data_id)
     if observed is None:
         return OwnershipState.MISSING if was_owned and not record.dropping else OwnershipState.ABSENT
-    if record.proof and record.proof.uid == observed.uid(cluster_uid):
+    if record.proof and record.proof.uid == observed.uid(data_id):
         return OwnershipState.OWNED
     # The provisioner recreates a missing role without notice. It creates a database only once.
     if requested and (record.creating_since is not None or (was_owned and not observed.owner)):

@@ -30,7 +30,7 @@ from freehold.catalog.named_objects import used_objects
 from freehold.catalog.resolve import resolves_to
 from freehold.claims.acquire import Acquired, AcquireMode, TransferPending, acquire
 from freehold.claims.confirmation import Tokens
-from freehold.claims.model import CLAIM, Claim, ClaimSpec, Holder, Rename, new_claim
+from freehold.claims.model import CLAIM, Claim, ClaimSpec, Rename, new_claim
 from freehold.claims.renames import (
     NameChange,
     earlier_identities,
@@ -201,7 +201,8 @@ async def _await_revert(deps: Dependencies, managed: ManagedResource, identity: 
     subject = f"spec.name {identity.own_name!r} is the previous name of {_describe(renamed)}"
     period = min(grace_period(await deps.store.get(PROVIDER_CONFIG.path, *managed.provider)), _MAX_REVERT_DELAY)
     # A successor that keeps the name needs only to be applied. Contents and grants must follow within the grace period.
-    period = period / 5 if revert.allowed else period
+    if revert.allowed:
+        period /= 5
     if (remaining := (managed.object.created or deps.now - period) + period - deps.now) > timedelta():
         message = f"{subject}. It is renamed back if its resource is deleted in this sync."
         raise ReconcileError.of(Blocked(Reason.GRACE_PERIOD, message, retry_after=remaining, suppress_event=True))
@@ -231,7 +232,8 @@ def _build_input(
 ) -> ReconcileInput:
     in_flight = deps.in_flight.find(claim.uid, claim.spec, managed.kind)
     # A late CREATE OR ALTER would create the old name again, but cannot affect the renamed object.
-    in_flight = None if in_flight == "CREATE OR ALTER" else in_flight
+    if in_flight == "CREATE OR ALTER":
+        in_flight = None
     return ReconcileInput(managed.kind, managed.spec, client.target, claim.spec, client.role, in_flight=in_flight)
 
 
@@ -501,7 +503,7 @@ def may_be_affected(deps: Dependencies, resource: Object, identities: Sequence[I
     except ValueError:
         return True
     named = [each for identity in identities for each in (identity, *identity.named_objects)]
-    moves = deps.claim_index.to_move(Holder.of(kind.resource.path, resource))
+    moves = deps.claim_index.to_move(as_holder(resource))
     return bool(moves or deps.claim_index.renamed_among((*named, *used)))
 
 

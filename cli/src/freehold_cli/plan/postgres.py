@@ -163,8 +163,7 @@ class _PostgresPlanner:
             names = DatabaseNames(resource.namespace, resource.name, entry.name, cluster.namespace)
             existing = await self._get_child(CNPG_DATABASES, cluster.namespace, names.cnpg_database)
             desired = desired_database(entry, names, cluster.name, owner, existing)
-            adopts = entry.adoption_policy == "adopt"
-            check = ownership.check_child_ownership(existing, owner, adopt=adopts) if existing else None
+            check = ownership.check_child_ownership(existing, owner) if existing else None
             role_notes = list(_role_changes(entry, stored.get(entry.name), listed))
             planned = _with_notes(_plan_child(resource.key, desired, existing, check), role_notes)
             is_change = role_notes and planned.action is PlanAction.NONE

@@ -20,7 +20,7 @@ from freehold.claims.model import Holder, PostgresProof, PostgresRecord, new_cla
 from freehold.claims.store import ClaimStore
 from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
-from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS, ChildOwner
+from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, POOLERS, ChildOwner
 from freehold.postgres.api.common import POSTGRES_GROUP
 from freehold.postgres.api.database import DATABASE, DATABASE_CLASS, PostgresDatabaseSpec
 from tests.unit.cli.cluster import CliCluster
@@ -205,6 +205,14 @@ def test_removed_database_follows_deletion_policy(cluster: CliCluster, tmp_path:
     store(cluster, class_(), postgres(), before)
     entries, _ = plan(cluster, tmp_path, databases("app"))
     assert actions(entries) == {"Database app-app": "create", "database gone": "drop", "database kept": "none"}
+
+
+def test_foreign_cnpg_database_is_denied_despite_adoption(cluster: CliCluster, tmp_path: Path) -> None:
+    store(cluster, class_(), postgres())
+    cluster.kube.put(CNPG_DATABASES, "app-app", "a", spec={"name": "app", "cluster": {"name": "orders"}})
+    entries, code = plan(cluster, tmp_path, databases("app", adoptionPolicy="adopt"))
+    (denied,) = (each for each in entries if each["object"] == "Database app-app")
+    assert (denied["action"], code) == ("deny", 1)
 
 
 def test_adopted_database_is_retained_by_default(cluster: CliCluster, tmp_path: Path) -> None:

@@ -70,15 +70,15 @@ def check_cluster_ownership(
     return _check_unowned(live, remedy, retained=owned_uid == live.uid or was_retained_by(live, owner), adopt=adopt)
 
 
-def check_child_ownership(live: Object, owner: ChildOwner, *, adopt: bool = False) -> OwnershipCheck:
-    """Check the ownership of any other child object. With `adopt`, an unowned object may be adopted."""
+def check_child_ownership(live: Object, owner: ChildOwner) -> OwnershipCheck:
+    """Check the ownership of any other child object. An unowned one is never adopted."""
     if is_owned_by(live, owner):
         return OwnershipCheck(Ownership.OWNED)
     if was_retained_by(live, owner):
         return OwnershipCheck(Ownership.RETAINED)
     if (controller := controller_of(live)) or OWNER_UID_LABEL in live.labels:
         return _owned_by_other(live, controller)
-    return _check_unowned(live, "choose another name", retained=False, adopt=adopt)
+    return _check_unowned(live, "choose another name", retained=False, adopt=False)
 
 
 def _owned_by_other(live: Object, controller: Mapping[str, Any] | None) -> OwnershipCheck:

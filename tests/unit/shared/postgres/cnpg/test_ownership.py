@@ -80,22 +80,19 @@ CHILD: dict[str, Any] = {"kind": "Pooler", "metadata": {"name": "orders-pooler-r
 
 
 @pytest.mark.parametrize(
-    ("metadata", "adopt", "ownership"),
+    ("metadata", "ownership"),
     [
-        ({"ownerReferences": [OWNER.reference]}, False, Ownership.OWNED),
-        ({"annotations": {RETAINED_FROM_ANNOTATION: "dbs/orders"}}, False, Ownership.RETAINED),
-        ({"annotations": {RETAINED_FROM_ANNOTATION: "dbs/other"}}, False, Ownership.FOREIGN),
-        ({}, False, Ownership.FOREIGN),
-        ({}, True, Ownership.ADOPTABLE),
-        ({"ownerReferences": [{**OTHER, "controller": True}]}, True, Ownership.FOREIGN),
-        ({"labels": {OWNER_UID_LABEL: "u-9"}}, True, Ownership.FOREIGN),
+        ({"ownerReferences": [OWNER.reference]}, Ownership.OWNED),
+        ({"annotations": {RETAINED_FROM_ANNOTATION: "dbs/orders"}}, Ownership.RETAINED),
+        ({"annotations": {RETAINED_FROM_ANNOTATION: "dbs/other"}}, Ownership.FOREIGN),
+        ({}, Ownership.FOREIGN),
+        ({"ownerReferences": [{**OTHER, "controller": True}]}, Ownership.FOREIGN),
+        ({"labels": {OWNER_UID_LABEL: "u-9"}}, Ownership.FOREIGN),
     ],
 )
-def test_child_is_ours_by_owner_or_retention_annotation(
-    metadata: dict[str, Any], adopt: bool, ownership: Ownership
-) -> None:
+def test_child_is_ours_by_owner_or_retention_annotation(metadata: dict[str, Any], ownership: Ownership) -> None:
     live = Object({**CHILD, "metadata": {**CHILD["metadata"], **metadata}})
-    check = check_child_ownership(live, OWNER, adopt=adopt)
+    check = check_child_ownership(live, OWNER)
     assert check.ownership is ownership
     assert bool(check.message) is (ownership is Ownership.FOREIGN)
 

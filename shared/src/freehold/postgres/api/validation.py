@@ -17,7 +17,7 @@ HBA_AUTH_METHODS = (
     "cert",
 )
 
-_HBA_FIELD = re.compile(r'(?:"[^"]*"|[^\s"#,]|,\s*)+')
+_HBA_FIELD_OR_COMMENT = re.compile(r'#.*|(?:"[^"]*"|[^\s"#,]|,\s*)+')
 _HOST_NAME = re.compile(r"\.?[A-Za-z0-9_]([A-Za-z0-9_-]*)(\.[A-Za-z0-9_-]+)*\.?")
 _POD_SELECTOR = re.compile(r"\$\{podselector:[a-z0-9]([-a-z0-9]*[a-z0-9])?\}")
 """CloudNativePG's placeholder for the addresses of selected pods."""
@@ -28,7 +28,7 @@ def hba_line_error(line: str) -> str | None:
     """Return the syntax error in a line, or None. See "The pg_hba.conf File" in the PostgreSQL documentation."""
     if "\n" in line or "\r" in line:
         return "a rule must be a single line; use one item per rule"
-    fields = _HBA_FIELD.findall(line.split("#", maxsplit=1)[0] if '"' not in line else line)
+    fields = [each for each in _HBA_FIELD_OR_COMMENT.findall(line) if not each.startswith("#")]
     if not fields:
         return "the rule is empty; remove it"
     if fields[0] not in HBA_CONNECTION_TYPES:

@@ -91,6 +91,8 @@ def test_no_upgrade_for_same_or_unknown_version() -> None:
         "host all all .example.com md5",
         'host "my db" "o, p" db.example.com ldap ldapserver=l.example.com ldapprefix="cn="',
         "host app, other +admins 10.0.0.0/8 md5  # a note",
+        'host "my #db" all 10.0.0.0/8 md5  # a note',
+        'host all all 10.0.0.0/8 md5  # the "shop" team',
         "host all all ${podselector:apps} scram-sha-256",
         "hostgssenc all all all gss include_realm=0",
     ],

@@ -20,13 +20,13 @@ _TAIL_BYTES = 160
 
 
 def truncate_middle(text: str, limit: int) -> str:
-    """Remove the middle of a string to fit `limit` (at least 512) UTF-8 bytes, the unit of the API server."""
+    """Remove the middle of a string to fit `limit` (at least 10) UTF-8 bytes, the unit of the API server."""
     encoded = text.encode()
     if len(encoded) <= limit:
         return text
-    gap = " ... "
-    head = encoded[: limit - _TAIL_BYTES - len(gap)].decode(errors="ignore")
-    return head + gap + encoded[-_TAIL_BYTES:].decode(errors="ignore")
+    gap, tail = " ... ", min(_TAIL_BYTES, limit // 2)
+    head = encoded[: limit - tail - len(gap)].decode(errors="ignore")
+    return head + gap + encoded[-tail:].decode(errors="ignore")
 
 
 def serialize_body(body: object, content_type: str) -> bytes:

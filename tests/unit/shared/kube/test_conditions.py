@@ -49,6 +49,10 @@ def test_has_condition_matches_truncated_message(text: str) -> None:
     assert not has_condition(resource, text + "y", reason="Error")
 
 
+def test_truncated_string_fits_a_small_limit() -> None:
+    assert truncate_middle("a" * 500 + "z" * 500, 100) == "a" * 45 + " ... " + "z" * 50
+
+
 @pytest.mark.slow
 @given(st.text(max_size=2000), st.integers(512, 1024))
 def test_truncated_string_fits_byte_limit(text: str, limit: int) -> None:

@@ -191,7 +191,7 @@ CASES = {
         "fields_renderable", "Warehouse", {**UNRENDERABLE, "comment": "new"}, ALLOWED, old=UNRENDERABLE
     ),
     "invalid name corrected": Case(
-        "spec_warnings", "Warehouse", {"name": "W"}, ALLOWED, "", old={"name": "W", "tables": ["a..b"]}
+        "", "Warehouse", {"name": "W"}, ALLOWED, "", old={"name": "W", "tables": ["a..b"]}
     ),
     "another invalid name": Case(
         "fields_renderable", "Warehouse", {**UNRENDERABLE, "tables": ["c..d"]}, old=UNRENDERABLE

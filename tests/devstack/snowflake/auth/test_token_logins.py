@@ -252,6 +252,20 @@ def workload(monkeypatch: pytest.MonkeyPatch) -> Callable[[str], dict[str, str]]
 Workload = Callable[[str], dict[str, str]]
 
 
+async def test_each_named_identity_logs_in_as_its_user(
+    emulator: SnowflakeEmulator, connect: Connect, issuer: Issuer, workload: Workload
+) -> None:
+    for name in ("A", "B"):
+        emulator.sql(
+            f"ALTER USER ROBOT ADD WORKLOAD IDENTITY {name} TYPE = OIDC ISSUER = '{ISSUER}' SUBJECT = '{name}'",
+            role="ACCOUNTADMIN",
+        )
+    for name in ("A", "B"):
+        connection = await connect(emulator, user="", **workload(issuer.token(sub=name, aud="snowflakecomputing.com")))
+        listed = await fetch_rows(connection, "SHOW USER WORKLOAD IDENTITY AUTHENTICATION METHODS")
+        assert {each[0] for each in listed} == {"A", "B", "DEFAULT"}
+
+
 async def test_identity_token_logs_in_as_user_with_its_subject(
     emulator: SnowflakeEmulator, connect: Connect, issuer: Issuer, workload: Workload
 ) -> None:

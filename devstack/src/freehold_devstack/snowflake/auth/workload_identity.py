@@ -6,16 +6,26 @@ from freehold_devstack.snowflake.auth import aws_attestation, jws
 from freehold_devstack.snowflake.auth.jws import InvalidTokenError
 from freehold_devstack.snowflake.auth.login import AuthResult, LoginAttempt, require_enabled
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
-from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
+from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_mapping
 from freehold_devstack.snowflake.sql.errors import UNKNOWN_NUMBER, LoginError
 from freehold_devstack.snowflake.sql.values import Value
 
 PROPERTY = "WORKLOAD_IDENTITY"
+NAMED_IDENTITIES = "NAMED_WORKLOAD_IDENTITIES"
+"""The user property with the identities of ADD WORKLOAD IDENTITY, by name."""
 DEFAULT_AUDIENCE = "snowflakecomputing.com"
 """Required `aud` value for a user without an audience list."""
 AZURE_AUDIENCE = "api://fd3f753b-eed3-462c-b6a7-a4b5bb650aad"
 """Snowflake's application in Microsoft Entra ID."""
 GOOGLE_ISSUER = "https://accounts.google.com"
+
+
+def workload_identities(user: CatalogObject) -> dict[str, Mapping[str, Value]]:
+    """Return a user's identities by name, each with its `CREATED_ON`. That of the user property is named DEFAULT."""
+    identities = {name: as_mapping(each) for name, each in as_mapping(user.properties.get(NAMED_IDENTITIES)).items()}
+    if default := as_mapping(user.properties.get(PROPERTY)):
+        identities["DEFAULT"] = {**default, "CREATED_ON": user.properties.get(f"{PROPERTY}_SET_ON") or user.created_on}
+    return identities
 
 
 class WorkloadIdentityAuthenticator:
@@ -54,9 +64,9 @@ class WorkloadIdentityAuthenticator:
 
     def _find_user(self, **identity: str) -> tuple[CatalogObject, Mapping[str, Value]]:
         for user in self._catalog.members("USER"):
-            workload = user.properties.get(PROPERTY)
-            if isinstance(workload, Mapping) and identity.items() <= workload.items():
-                return user, workload
+            for workload in workload_identities(user).values():
+                if identity.items() <= workload.items():
+                    return user, workload
         described = " and ".join(f"the {name.lower()} {value}" for name, value in identity.items())
         raise InvalidTokenError(f"no user has {described}")
 

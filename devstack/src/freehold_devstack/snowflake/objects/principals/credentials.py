@@ -8,6 +8,7 @@ from functools import partial
 
 from freehold_devstack.snowflake.auth.access_token import BYPASS, TOKENS, exceeds_max_expiry, hash_secret, token_policy
 from freehold_devstack.snowflake.auth.login import ACCESS_TOKEN
+from freehold_devstack.snowflake.auth.workload_identity import workload_identities
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty
 from freehold_devstack.snowflake.catalog.model import (
     MILLISECONDS_PER_DAY,
@@ -392,13 +393,11 @@ class ShowWorkloads:
         user = resolve_user_or_self(context, self.user)
         if not context.is_self(user):
             context.require("MONITOR", user)
-        identity = user.properties.get("WORKLOAD_IDENTITY")
-        if not isinstance(identity, Mapping):
-            return ResultSet(_IDENTITY_COLUMNS, [])
-        set_on = user.properties.get("WORKLOAD_IDENTITY_SET_ON")
-        info = json.dumps(_additional_info(identity), separators=(",", ":"))
-        created_on = set_on if isinstance(set_on, int) else user.created_on
-        return ResultSet(_IDENTITY_COLUMNS, [("DEFAULT", str(identity["TYPE"]), None, None, created_on, info)])
+        rows: list[tuple[Scalar, ...]] = []
+        for name, identity in workload_identities(user).items():
+            info = json.dumps(_additional_info(identity), separators=(",", ":"))
+            rows.append((name, str(identity["TYPE"]), None, None, int(str(identity["CREATED_ON"])), info))
+        return ResultSet(_IDENTITY_COLUMNS, rows)
 
 
 def parse_show_workloads(parser: Parser) -> Statement:

@@ -13,6 +13,7 @@ from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.access_token import TOKENS
 from freehold_devstack.snowflake.auth.key_pair import KEY_PROPERTIES, decode_key
 from freehold_devstack.snowflake.auth.password import hash_password, verify_password
+from freehold_devstack.snowflake.auth.workload_identity import NAMED_IDENTITIES, workload_identities
 from freehold_devstack.snowflake.catalog import user_policies
 from freehold_devstack.snowflake.catalog.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog.grammar import CustomClause, ObjectProperty, unsupported_syntax
@@ -36,7 +37,7 @@ from freehold_devstack.snowflake.catalog.parameters import (
     USER_PARAMETERS,
 )
 from freehold_devstack.snowflake.catalog.show_columns import format_time
-from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
+from freehold_devstack.snowflake.catalog.store import CatalogObject, as_mapping, as_strings
 from freehold_devstack.snowflake.objects.principals import credentials
 from freehold_devstack.snowflake.objects.principals.credentials import parse_show_workloads
 from freehold_devstack.snowflake.sql import errors
@@ -58,6 +59,7 @@ from freehold_devstack.snowflake.sql.values import (
     read_integer,
 )
 from freehold_devstack.snowflake.statements import policy_attachments
+from freehold_devstack.snowflake.statements.ddl import parse_assignments
 from freehold_devstack.snowflake.statements.grants import privileges
 
 _INT32_MAX = 2**31 - 1
@@ -233,7 +235,7 @@ def _check_type(user: CatalogObject, given: frozenset[str]) -> None:
     for name in sorted(given & DISALLOWED_PROPERTIES[kind]):
         if user.properties[name] is not None:
             raise errors.not_for_user_type(name, kind)
-    if user.properties["WORKLOAD_IDENTITY"] is not None and kind == "PERSON":
+    if workload_identities(user) and kind == "PERSON":
         raise errors.unnumbered("Cannot set WORKLOAD_IDENTITY on users with TYPE=PERSON.", prefix=errors.EXECUTION)
 
 
@@ -331,6 +333,10 @@ def _flag(name: str) -> _ValueGetter:
 
 def _has(name: str) -> _ValueGetter:
     return lambda _, user: bool(visible_property(user, name))
+
+
+def _has_workload_identity(_context: Context, user: CatalogObject) -> bool:
+    return bool(workload_identities(user))
 
 
 def _secondary_roles(_context: Context, user: CatalogObject) -> Scalar:
@@ -431,7 +437,7 @@ SHOW = ShowGrammar(
         _TYPE,
         _HAS_MFA,
         _HAS_PAT,
-        _restricted(boolean("has_workload_identity"), _has("WORKLOAD_IDENTITY")),
+        _restricted(boolean("has_workload_identity"), _has_workload_identity),
         _FROM_ORGANIZATION,
     ),
     terse=(
@@ -448,7 +454,7 @@ SHOW = ShowGrammar(
         _TYPE,
         _HAS_MFA,
         _HAS_PAT,
-        _restricted(boolean("has_federated_workload_authentication"), _has("WORKLOAD_IDENTITY")),
+        _restricted(boolean("has_federated_workload_authentication"), _has_workload_identity),
         _FROM_ORGANIZATION,
     ),
     starts_with=True,
@@ -505,7 +511,11 @@ _PROPERTIES: Mapping[str, tuple[_ValueGetter, str, str]] = {
     "DEFAULT_MFA_METHOD": (_null, "null", "Default MFA method"),
     "HAS_MFA": (_flag("HAS_MFA"), "false", "Whether a second factor is enrolled"),
     "HAS_PAT": (_flag(TOKENS), "false", "Whether there is a programmatic access token"),
-    "HAS_WORKLOAD_IDENTITY": (_flag("WORKLOAD_IDENTITY"), "false", "Whether a workload can log in"),
+    "HAS_WORKLOAD_IDENTITY": (
+        lambda context, user: str(_has_workload_identity(context, user)).lower(),
+        "false",
+        "Whether a workload can log in",
+    ),
     "MINS_TO_BYPASS_MFA": (
         _minutes_left("MINS_TO_BYPASS_MFA", "MFA_BYPASSED_UNTIL"),
         "null",
@@ -562,6 +572,22 @@ def _abort_all_queries(_parser: Parser) -> AlterHandler:
 
 def _parse_policy_change(verb: str, kind: str, parser: Parser) -> AlterHandler:
     return policy_attachments.parse_change(verb, kind, parser, account=False).apply
+
+
+def _parse_add_workload_identity(parser: Parser) -> AlterHandler:
+    """Parse `<name> TYPE = …`. Source: "ALTER USER … ADD WORKLOAD IDENTITY", which gives no error numbers."""
+    name = parser.identifier()
+    settings = Literal(TokenKind.OPERATOR, "", "", group=tuple(parse_assignments(parser).items()))
+
+    def act(context: Context, user: CatalogObject) -> None:
+        named = dict(as_mapping(user.properties.get(NAMED_IDENTITIES)))
+        if name == "DEFAULT" or name in named:
+            raise errors.unnumbered(f"The workload identity name {name} is reserved or in use.")
+        named[name] = {**as_mapping(WorkloadIdentityValue().read(settings)), "CREATED_ON": context.now}
+        _check_type(user.with_properties({NAMED_IDENTITIES: named}), frozenset())
+        context.catalog.set_properties(user, {NAMED_IDENTITIES: named})
+
+    return act
 
 
 def _parse_delegation(preposition: str, parser: Parser) -> AlterHandler:
@@ -626,6 +652,7 @@ TYPE = ObjectType(
             for kind in user_policies.POLICY_KINDS
         ),
         *credentials.ACTIONS,
+        AlterAction("ADD WORKLOAD IDENTITY", _parse_add_workload_identity, credentials.PRIVILEGE),
         AlterAction("ABORT ALL QUERIES", _abort_all_queries),
         AlterAction("ADD DELEGATED", partial(_parse_delegation, "TO")),
         AlterAction("REMOVE DELEGATED", partial(_parse_delegation, "FROM")),

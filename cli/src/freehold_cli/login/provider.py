@@ -38,6 +38,12 @@ class LoginResolver:
     async def resolve(self, provider: Provider) -> ConnectionSettings:
         """Return the settings for a ProviderConfig. Raise ConfigurationError if no login is usable."""
         spec, secret = await self.spec_and_secret(provider)
+        if spec.authentication_type == "WorkloadIdentity":
+            raise ConfigurationError(
+                f"ProviderConfig {provider.namespace}/{provider.name} uses workload identity, which only the "
+                "controllers have; log in as yourself with --connection if the command has it, or set "
+                f"{USER_VARIABLE} and one of {', '.join(_CREDENTIAL_VARIABLES)}"
+            )
         settings = build_connection_settings(
             spec,
             namespace=provider.namespace,

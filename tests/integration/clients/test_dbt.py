@@ -75,7 +75,7 @@ def tenant(clients: Clients, tmp_path: Path) -> Iterator[Tenant]:
     """Run both controllers with the role of the installation guide, and the privileges that the dbt guide adds."""
     emulator = clients.emulator
     for statement in code_blocks(DOCS / "install.md", "sql")[0].splitlines():
-        emulator.sql(statement.replace("TYPE = SERVICE", "").replace("RSA_PUBLIC_KEY = 'YOUR_KEY'", ""))
+        emulator.sql(statement.replace("TYPE = SERVICE", ""))
     emulator.sql(f"ALTER USER FREEHOLD SET PASSWORD = '{PASSWORD}' DEFAULT_WAREHOUSE = {clients.warehouse}")
     emulator.sql("GRANT MANAGE GRANTS, APPLY MASKING POLICY ON ACCOUNT TO ROLE FREEHOLD")
     kinds, only_these = select_kinds(

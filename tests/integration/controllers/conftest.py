@@ -32,7 +32,8 @@ def controllers(
     hosts = f"{emulator.host}:{emulator.port},127.0.0.2"
     token = folder / "token"
     token.write_text(TOKEN_ISSUER.token(sub=WORKLOAD_IDENTITY["subject"], aud="snowflakecomputing.com", exp=2**32))
-    workload = (f"--workload-identity-token={token}", f"--workload-identity-namespaces={WORKLOAD_NAMESPACE}")
+    # The install guide uses the namespace `data`.
+    workload = (f"--workload-identity-token={token}", f"--workload-identity-namespaces={WORKLOAD_NAMESPACE},data")
     options = (
         f"--allowed-hosts={hosts}",
         "--resync-interval=2",

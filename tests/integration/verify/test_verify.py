@@ -22,6 +22,9 @@ from freehold_cli.verify.run import Run
 from freehold_cli.verify.safety import Limits
 from freehold_cli.verify.samples import SKIPPED, VERIFIED
 from freehold_devstack.base.processes import wait_until
+from freehold_devstack.build import conda
+from tests.harness.doc_examples import code_blocks
+from tests.harness.paths import DOCS
 from tests.harness.plugins.representative_kinds import REPRESENTATIVE_KINDS
 from tests.harness.polling import TIMEOUT_SECONDS
 from tests.harness.processes.emulator import EmulatorProcess
@@ -60,6 +63,9 @@ def seed(name: str, number: int) -> dict[str, Any]:
 @pytest.fixture(scope="module")
 def emulator(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EmulatorProcess]:
     accounts = [seed(name, number) for number, name in enumerate(VARIANTS)]
+    accounts.append(
+        {"organization": "CANARYORG", "name": "YOUR_ACCOUNT", "locator": "TRIAL1", "edition": "BUSINESS_CRITICAL"}
+    )
     started = EmulatorProcess(tmp_path_factory.mktemp("emulator"), {"accounts": accounts})
     yield started
     started.stop()
@@ -175,6 +181,38 @@ def test_behavior_of_the_account_is_reported_and_handled(
     assert rows["Properties of DESCRIBE FUNCTION that list Python packages"][0].split(", ")[0] == packages
     for each in ("VIEW", "FUNCTION", "PROCEDURE"):
         assert rows[f"created_on after CREATE OR ALTER {each}"][0] == created_on
+
+
+@pytest.mark.parametrize(
+    "options", [pytest.param("--kind Schema", id="one"), pytest.param("", id="all", marks=pytest.mark.exhaustive)]
+)
+def test_trial_page_leads_from_a_new_account_to_a_recording(emulator: EmulatorProcess, options: str) -> None:
+    # PostgreSQL's environment provides openssl if the host has none.
+    path = f"{Path(sys.executable).parent}:{os.environ['PATH']}:{conda.POSTGRESQL[max(conda.POSTGRESQL)].ensure()}/bin"
+
+    def shell(script: str, exit_code: int = 0) -> str:
+        result = subprocess.run(
+            ["/bin/sh", "-ec", script], env=os.environ | {"PATH": path}, capture_output=True, text=True, check=False
+        )
+        assert result.returncode == exit_code, result.stdout + result.stderr
+        return result.stdout
+
+    def run_all(script: str) -> list[dict[str, Any]]:
+        statements = (each for each in script.splitlines() if not each.startswith("--"))
+        results = [emulator.sql(each, account="YOUR_ACCOUNT") for each in statements]
+        return results[-1]
+
+    _install, key, script, connection, verify, search, compress = code_blocks(DOCS / "trial.md", "sh")
+    (names,) = run_all(shell(key + script))
+    shell(connection.replace("MYORG-MYACCOUNT", "-".join(names.values())))
+    with Path("connections.toml").open("a") as file:
+        file.write(f"host = '{emulator.host}'\nport = {emulator.port}\ncustom_root_store_path = 'ca.pem'\n")
+    shell(f"{verify.strip()} --yes {options}")
+    assert Recording.read(Path("run.jsonl")).summary["complete"]
+    shell(search, exit_code=1)
+    shell(search.replace("run.jsonl", "trial_key.pem"))
+    shell(compress)
+    run_all(*code_blocks(DOCS / "trial.md", "sql"))
 
 
 def test_failed_kind_fails_the_run_and_is_cleaned_up(emulator: EmulatorProcess) -> None:

@@ -1,4 +1,4 @@
-"""The pull request comment in the README is the output of `freehold plan`."""
+"""The pull request comment in the README and the plan on the home page are the output of `freehold plan`."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ import yaml
 from freehold.kube.client import KubeClient
 from freehold_cli.main import app
 from freehold_cli.plan import session
+from tests.harness.doc_examples import code_blocks
 from tests.harness.fakes.estate import Estate
+from tests.harness.paths import DOCS
 from tests.unit.cli.cluster import RUNNER
 
 README = Path(__file__).parents[3] / "README.md"
@@ -80,3 +82,11 @@ def test_readme_has_the_comment_on_a_wider_pattern_a_larger_warehouse_and_a_remo
     ] * 4
     quoted = "".join(f"> {each}".rstrip() + "\n" for each in comment.splitlines())
     assert quoted in README.read_text(), f"put this into README.md:\n{quoted}"
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shop")
+def test_home_page_has_the_plan_of_its_manifest() -> None:
+    (manifest,) = code_blocks(DOCS / "index.md", "yaml")
+    printed = plan([yaml.safe_load(manifest)], "text")
+    assert [printed] == code_blocks(DOCS / "index.md", "text"), f"put this into docs/index.md:\n{printed}"

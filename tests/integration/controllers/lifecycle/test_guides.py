@@ -5,17 +5,21 @@ from __future__ import annotations
 import json
 import re
 import shlex
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
+from typing import Any
 
+import pytest
 import yaml
 
 from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
 from tests.harness.doc_examples import code_blocks, fenced_blocks
 from tests.harness.importing.terraform import RESOURCES, run_import
 from tests.harness.paths import DOCS
-from tests.harness.tenants.seed import EXISTING_ACCOUNT
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.seed import EXISTING_ACCOUNT, TOKEN_ISSUER
 from tests.harness.tenants.shell import shell
 from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, Tenant
 
@@ -35,8 +39,7 @@ def edit_file(folder: Path, diff: str) -> None:
 def run_take_over(tenant: Tenant, folder: Path, wrapper: str, blocks: Sequence[tuple[str, str]]) -> None:
     """Run the last step of the guide for an existing account, off-board a user, and check the results."""
     guide, printed = " ".join(OFF_BOARDING.read_text().split()), list[str]()
-    for language, block in blocks:
-        text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {tenant.namespace}", block)
+    for language, text in blocks:
         if language == "diff":
             edit_file(folder, text)
         else:
@@ -60,43 +63,76 @@ def run_take_over(tenant: Tenant, folder: Path, wrapper: str, blocks: Sequence[t
     wait_until(lambda: any(others in note for _, note in tenant.events("jane")), DEADLINE, "the Event")
 
 
-def run_install_and_quick_start(tenant: Tenant, folder: Path) -> None:
-    """Run both pages from the step that creates the key pair, in the account that is imported afterwards."""
-    emulator, since, printed = tenant.emulator, tenant.emulator.sequence, ""
+def run_blocks(tenant: Tenant, folder: Path, blocks: Sequence[tuple[str, str]]) -> list[list[dict[str, Any]]]:
+    """Run blocks of the install guide or the Quick start, and return the result of each `devstack sql`."""
+    emulator, printed, results = tenant.emulator, "", []
     sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
-    local = {"host": emulator.host, "port": emulator.port, "caBundle": emulator.ca, "rateLimit": HIGH_RATE_LIMIT}
+    local = {
+        "host": emulator.host,
+        "port": emulator.port,
+        "caBundle": emulator.ca,
+        "rateLimit": HIGH_RATE_LIMIT,
+        "deletion": {"gracePeriod": "0s"},  # the demo test runs the Quick start with the default
+    }
     substitutions = {
         # Only a platform namespace may declare a registry. tests/integration/registry has its own.
         "  registry: ": "  # registry: ",
-        "kubectl create namespace data": "",
-        "-n data": f"-n {tenant.namespace}",
         "freehold-system:": "freehold:",
+        "YOUR_ISSUER": TOKEN_ISSUER.url,
         "MYORG-MYACCOUNT": f"FREEHOLD-{EXISTING_ACCOUNT}"
         + "".join(f"\n  {key}: {json.dumps(local[key])}" for key in local),
     }
-    _images, _chart, *steps = fenced_blocks(DOCS / "install.md")
-    for language, block in (*steps, *fenced_blocks(DOCS / "quickstart.md")):
+    for language, block in blocks:
         text = re.sub("|".join(substitutions), lambda match: substitutions[match[0]], block)
-        if text.startswith("devstack sql"):  # with a real account, the reader runs this in a worksheet
-            sql(shlex.split(text)[-1])
-        elif "name: second" in text:  # no webhook runs here; the demo test covers the denial
+        if text.startswith("devstack sql"):  # with a real account, the reader runs this in Snowsight
+            results.append(sql(shlex.split(text)[-1]))
+        elif "name: second" in text or text == "freehold doctor\n":  # no pods run here; the demo test covers both
             continue
         elif language == "sh":
             printed = shell(tenant, folder, text)
         elif language == "sql":
-            for statement in text.replace("YOUR_KEY", printed).splitlines():
-                sql(statement.removesuffix(";"))
+            for statement in text.replace("YOUR_KEY", printed).split(";")[:-1]:
+                sql(statement.strip())
+    return results
+
+
+def run_install_and_quick_start(tenant: Tenant, folder: Path) -> None:
+    """Install from step 3 with workload identity, run the Quick start, and change to the key pair for the import."""
+    emulator, since = tenant.emulator, tenant.emulator.sequence
+    sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
+    _cli, _images, _chart, *steps = fenced_blocks(DOCS / "install.md")
+    key_pair = next(index for index, (_, block) in enumerate(steps) if block.startswith("openssl"))
+    run_blocks(tenant, folder, steps[:key_pair])
+
+    granted, _drift, revoked = run_blocks(tenant, folder, fenced_blocks(DOCS / "quickstart.md"))
+    assert {(each["privilege"], each["name"]) for each in granted} == {
+        ("USAGE", "QUICKSTART"),
+        ("USAGE", "QUICKSTART.SHOP"),
+        ("SELECT", "QUICKSTART.SHOP.ORDERS"),
+    }
+    assert revoked == []
+    assert emulator.statements('^GRANT SELECT ON FUTURE TABLES IN SCHEMA "QUICKSTART"', since=since, outcome="ok")
     assert emulator.statements('"QUICKSTART"."SHOP"."ORDERS" ADD COLUMN', since=since, outcome="ok")
     wait_until(lambda: "DriftCorrected" in dict(tenant.events("quickstart")), DEADLINE, "the drift Event")
     assert not sql("SHOW DATABASES LIKE 'QUICKSTART'")
+
+    run_blocks(tenant, folder, steps[key_pair:])
     for each in ("DATABASE", "ROLE"):
         sql(f"DROP {each} FREEHOLD_REGISTRY")
 
 
-def test_install_quick_start_and_import_work_in_sequence(empty_tenant: Tenant, tmp_path: Path) -> None:
-    emulator, namespace = empty_tenant.emulator, empty_tenant.namespace
+@pytest.fixture
+def reader(control_plane: ControlPlane, emulator: EmulatorProcess) -> Iterator[Tenant]:
+    """Return the namespace that the install guide creates."""
+    team = Tenant(control_plane, emulator, "data")
+    yield team
+    team.clear()
+
+
+def test_install_quick_start_and_import_work_in_sequence(reader: Tenant, tmp_path: Path) -> None:
+    emulator, namespace = reader.emulator, reader.namespace
     sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
-    run_install_and_quick_start(empty_tenant, tmp_path)
+    run_install_and_quick_start(reader, tmp_path)
     (examples,) = (each for each in code_blocks(DOCS / "demo.md", "sh") if "CREATE ROLE ANALYST" in each)
     for role, statements in re.findall(r"--role (\w+) - <<EOF\n(.*?)^EOF", examples, re.MULTILINE | re.DOTALL):
         for statement in statements.splitlines():
@@ -107,8 +143,7 @@ def test_install_quick_start_and_import_work_in_sequence(empty_tenant: Tenant, t
     since, printed = emulator.sequence, list[str]()
     blocks = list(fenced_blocks(DOCS / "guides/existing-account.md"))
     last_step = [language for language, _ in blocks].index("diff")
-    for language, block in blocks[:last_step]:
-        text = re.sub(r"(-n|namespace:?) data\b", rf"\1 {namespace}", block)
+    for language, text in blocks[:last_step]:
         if language == "sql":
             script = [each for each in printed.pop().splitlines() if not each.startswith("--")]
             assert [each.partition(" --")[0] for each in script] == text.splitlines()
@@ -118,7 +153,7 @@ def test_install_quick_start_and_import_work_in_sequence(empty_tenant: Tenant, t
         elif language == "yaml":
             assert list(yaml.safe_load_all(printed[-1])) == list(yaml.safe_load_all(text))
         else:
-            printed.append(shell(empty_tenant, tmp_path, wrapper + text))
+            printed.append(shell(reader, tmp_path, wrapper + text))
 
     _summary, _manifests, plan, _applied, unmanaged, access, _deleted = printed
     assert re.search(r"^Plan: \d+ to adopt\.$", plan, re.MULTILINE), plan
@@ -131,7 +166,7 @@ def test_install_quick_start_and_import_work_in_sequence(empty_tenant: Tenant, t
     # The reader has backed out, and returns with step 5.
     apply = next(each for each in blocks if each[1].startswith("kubectl apply"))
     *remove_person, _remove_team = fenced_blocks(OFF_BOARDING)
-    run_take_over(empty_tenant, tmp_path, wrapper, [apply, *blocks[last_step:], *remove_person])
+    run_take_over(reader, tmp_path, wrapper, [apply, *blocks[last_step:], *remove_person])
 
     # No step has taken Freehold's own objects from ACCOUNTADMIN.
     sql("CREATE DATABASE OWN", "FREEHOLD")

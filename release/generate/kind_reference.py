@@ -14,7 +14,7 @@ from typing import Any
 
 from freehold.api.annotations import CONFIRM
 from freehold.api.resource import Resource
-from freehold.catalog.crd import build_crd, structural_schema
+from freehold.catalog.crd import build_crd, previous_field, structural_schema
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
 from freehold.snowflake.kinds.registry import KINDS
@@ -134,7 +134,7 @@ def page(resource: Resource, sample: str | None) -> str:
         lines += ["## Rules", "", *(f"- {_escape_cell(rule.message)}" for rule in resource.rules), ""]
     if kind:
         props = dict(_field_properties(kind.fields))
-        applied = ((f"`{path}`", *_applied_cells(kind, props[path])) for path, _ in rows if path in props)
+        applied = ((f"`{path}`", *_applied_cells(kind, path, props[path])) for path, _ in rows if path in props)
         lines += [
             "## How fields are applied",
             "",
@@ -317,7 +317,10 @@ def _format_range(node: dict[str, Any], low: str, high: str, template: str) -> s
     return template.format(f"up to {node[high]}") if high in node else ""
 
 
-def _applied_cells(kind: Kind, prop: Property) -> tuple[str, str, str, str]:
+def _applied_cells(kind: Kind, field: str, prop: Property) -> tuple[str, str, str, str]:
+    if previous := previous_field(kind.spec, field):
+        result = "renamed" if field == "name" else "moved"
+        return "", prop.source, f"[{result}](../../guides/renaming.md), with `{previous}`", ""
     fixed = kind.credential.fixed_fields if kind.credential else ()
     if any(each.property is prop and each.name in fixed for each in kind.fields):
         return "", prop.source, "recreated at once", ""

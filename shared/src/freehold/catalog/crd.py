@@ -16,12 +16,17 @@ _OMITTED_KEYWORDS = frozenset({"title", "additionalProperties", "$defs", "discri
 """JSON Schema keywords that are omitted from a structural schema. The API server rejects unknown fields itself."""
 
 _RECREATE_HINT = f"the {CONFIRM} annotation, and drops and recreates the object."
-_CHANGE_NOTES = {
-    Change.IDENTITY: "Once the object exists, an edit must resolve to the same object.",
-    Change.RECREATE: f"Changing it requires {_RECREATE_HINT}",
-}
+_RECREATE_NOTE = f"Changing it requires {_RECREATE_HINT}"
 _CONDITIONAL_RECREATE_NOTE = f"Some changes require {_RECREATE_HINT}"
 _IMMUTABLE_HINT = "to change it, create a new resource"
+
+_PREVIOUS_FIELDS = {
+    "name": "previousName",
+    "databaseName": "previousDatabaseName",
+    "databaseRef": "previousDatabaseName",
+    "schemaName": "previousSchemaName",
+    "schemaRef": "previousSchemaName",
+}
 
 
 def build_crd(resource: Resource) -> dict[str, Any]:
@@ -93,10 +98,10 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
         node = node_schema["properties"][each.name]
         if each.property.immutable:
             node["description"] += " Immutable."
-        elif each.property.change in _CHANGE_NOTES:
-            node["description"] += f" {_CHANGE_NOTES[each.property.change]}"
-        elif each.property.always_recreates:
-            node["description"] += f" {_CHANGE_NOTES[Change.RECREATE]}"
+        elif each.property.change is Change.IDENTITY:
+            node["description"] += f" {_identity_note(model, each.name)}"
+        elif each.property.change is Change.RECREATE or each.property.always_recreates:
+            node["description"] += f" {_RECREATE_NOTE}"
         elif each.property.recreate_when is not None:
             node["description"] += f" {_CONDITIONAL_RECREATE_NOTE}"
         if each.property.cost:
@@ -109,6 +114,22 @@ def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[R
                     f"{each.name} is immutable and cannot be added or removed; {_IMMUTABLE_HINT}",
                     each.name,
                 )
+
+
+def previous_field(model: type[Model], field: str) -> str | None:
+    """Return the field that makes an edit of `field` a rename or a move, or None if the model has none."""
+    previous = _PREVIOUS_FIELDS.get(field)
+    if any(each.alias == previous for each in model.model_fields.values()):
+        return previous
+    return None
+
+
+def _identity_note(model: type[Model], field: str) -> str:
+    previous = previous_field(model, field)
+    if previous is None:
+        return "Once the object exists, an edit must resolve to the same object."
+    verb = "rename" if field == "name" else "move"
+    return f"To {verb} the object, change this field and set {previous} to the old name."
 
 
 def _add_rules(node: dict[str, Any], rules: Iterable[Rule]) -> None:

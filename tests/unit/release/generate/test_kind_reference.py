@@ -48,7 +48,9 @@ def test_when_removed_column(kind: str, field: str, expected: str) -> None:
     ("kind", "field", "column", "expected"),
     [
         ("Warehouse", "name", "Type", "string, 1 to 255 characters"),
-        ("Warehouse", "name", "When changed", "must resolve to the same object"),
+        ("Warehouse", "name", "When changed", "[renamed](../../guides/renaming.md), with `previousName`"),
+        ("Table", "schemaRef", "When changed", "[moved](../../guides/renaming.md), with `previousSchemaName`"),
+        ("Pipe", "name", "When changed", "must resolve to the same object"),
         ("Warehouse", "autoSuspend", "SQL", "`AUTO_SUSPEND`"),
         ("Warehouse", "autoSuspend", "When changed", "in place"),
         ("Warehouse", "initiallySuspended", "When changed", "ignored after creation"),

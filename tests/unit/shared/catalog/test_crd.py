@@ -96,9 +96,21 @@ def test_each_warehouse_size_has_one_spelling() -> None:
     assert len(sizes) == len(set(map(SIZE.canonical, sizes))) == 10
 
 
+@pytest.mark.parametrize(
+    ("kind", "field", "note"),
+    [
+        ("Database", "name", "To rename the object, change this field and set previousName to the old name."),
+        ("Table", "schemaName", "To move the object, change this field and set previousSchemaName to the old name."),
+        ("Sequence", "schemaName", "an edit must resolve to the same object."),
+        ("Pipe", "name", "an edit must resolve to the same object."),
+    ],
+)
+def test_description_offers_a_rename_or_move_only_if_the_kind_has_it(kind: str, field: str, note: str) -> None:
+    assert _schema(KINDS[kind].resource)["properties"]["spec"]["properties"][field]["description"].endswith(note)
+
+
 def test_descriptions_mark_immutable_fields() -> None:
     fields = _schema(KINDS["Database"].resource)["properties"]["spec"]["properties"]
-    assert fields["name"]["description"].endswith("an edit must resolve to the same object.")
     cluster = _schema(DECLARED_KINDS["PostgresCluster"].resource)["properties"]["spec"]["properties"]
     assert cluster["bootstrapFrom"]["description"].endswith("Immutable.")
     note = "the freehold.dev/confirm annotation, and drops and recreates the object."

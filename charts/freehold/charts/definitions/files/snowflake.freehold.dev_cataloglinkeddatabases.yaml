@@ -250,8 +250,8 @@ spec:
                 description: Name that the object has now, if name was changed. The object is renamed, and its contents and
                   grants follow. Case-sensitive. It has no effect after the rename.
               name:
-                description: Name of the database in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
-                  to the same object.
+                description: Name of the database in Snowflake. Case-sensitive. To rename the object, change this field and
+                  set previousName to the old name.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$

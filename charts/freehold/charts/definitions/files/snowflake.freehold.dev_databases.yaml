@@ -455,8 +455,8 @@ spec:
                 - message: exactly one of name and ref must be set
                   rule: '(has(self.name) ? 1 : 0) + (has(self.ref) ? 1 : 0) == 1'
               name:
-                description: Name of the database in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
-                  to the same object.
+                description: Name of the database in Snowflake. Case-sensitive. To rename the object, change this field and
+                  set previousName to the old name.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$

@@ -247,10 +247,10 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
-                  name. Once the object exists, an edit must resolve to the same object.
+                  name. To move the object, change this field and set previousDatabaseName to the old name.
               databaseRef:
-                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. Once
-                  the object exists, an edit must resolve to the same object.
+                description: Reference to the Database that contains the object. Mutually exclusive with databaseName. To
+                  move the object, change this field and set previousDatabaseName to the old name.
                 properties:
                   name:
                     description: Name of the resource.
@@ -270,12 +270,12 @@ spec:
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Name of the schema in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
-                  to the same object.
+                description: Name of the schema in Snowflake. Case-sensitive. To move the object, change this field and set
+                  previousSchemaName to the old name.
               schemaRef:
                 description: Reference to the Schema that contains the object. Mutually exclusive with schemaName. It implies
-                  the database, so databaseName and databaseRef are optional. Once the object exists, an edit must resolve
-                  to the same object.
+                  the database, so databaseName and databaseRef are optional. To move the object, change this field and set
+                  previousSchemaName to the old name.
                 properties:
                   name:
                     description: Name of the resource.
@@ -291,8 +291,8 @@ spec:
                 - name
                 type: object
               name:
-                description: Name of the object in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
-                  to the same object.
+                description: Name of the object in Snowflake. Case-sensitive. To rename the object, change this field and
+                  set previousName to the old name.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$

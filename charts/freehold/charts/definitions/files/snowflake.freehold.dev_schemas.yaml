@@ -467,10 +467,10 @@ spec:
                 pattern: ^[^\x00]+$
                 type: string
                 description: Name of the database in Snowflake. Case-sensitive. Dots and quotes are treated as part of the
-                  name. Once the object exists, an edit must resolve to the same object.
+                  name. To move the object, change this field and set previousDatabaseName to the old name.
               databaseRef:
-                description: Reference to the Database resource that contains the schema. Alternative to databaseName. Once
-                  the object exists, an edit must resolve to the same object.
+                description: Reference to the Database resource that contains the schema. Alternative to databaseName. To
+                  move the object, change this field and set previousDatabaseName to the old name.
                 properties:
                   name:
                     description: Name of the resource.
@@ -486,8 +486,8 @@ spec:
                 - name
                 type: object
               name:
-                description: Name of the schema in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
-                  to the same object.
+                description: Name of the schema in Snowflake. Case-sensitive. To rename the object, change this field and
+                  set previousName to the old name.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$

@@ -410,7 +410,8 @@ spec:
                 description: Allows procedures to write to the console.
               name:
                 description: Name of the database in Snowflake. Case-sensitive. Use the name of the primary so that views
-                  with qualified references keep working. Once the object exists, an edit must resolve to the same object.
+                  with qualified references keep working. To rename the object, change this field and set previousName to
+                  the old name.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$

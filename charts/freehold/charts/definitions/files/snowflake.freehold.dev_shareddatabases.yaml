@@ -389,8 +389,8 @@ spec:
                 type: boolean
                 description: Allows procedures to write to the console.
               name:
-                description: Name of the database in Snowflake. Case-sensitive. Once the object exists, an edit must resolve
-                  to the same object.
+                description: Name of the database in Snowflake. Case-sensitive. To rename the object, change this field and
+                  set previousName to the old name.
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$

@@ -125,6 +125,8 @@ class ResourceTemplate:
         for text in self.claims:
             claim = orjson.loads(self.substitute_names(text, item))
             claim["spec"]["holder"]["uid"] = resource["metadata"]["uid"]
+            # With the template's times, the copy's role would look renamed. Its first reconcile records its own.
+            claim["spec"].get("grant", {}).pop("createdOn", None)
             for field in RECORD_FIELDS:
                 if "createdOn" in (proof := claim["spec"].get(field, {}).get("proof", {})):
                     proof["createdOn"] = created_on.isoformat()

@@ -255,6 +255,7 @@ Workload = Callable[[str], dict[str, str]]
 async def test_each_named_identity_logs_in_as_its_user(
     emulator: SnowflakeEmulator, connect: Connect, issuer: Issuer, workload: Workload
 ) -> None:
+    emulator.sql("ALTER USER ROBOT SET TYPE = SERVICE", role="ACCOUNTADMIN")
     for name in ("A", "B"):
         emulator.sql(
             f"ALTER USER ROBOT ADD WORKLOAD IDENTITY {name} TYPE = OIDC ISSUER = '{ISSUER}' SUBJECT = '{name}'",

@@ -194,13 +194,17 @@ class GrantPlanner:
             objects = await self._follow(rules, await self._load(objects, lambda _: keys))
             if not all(each.complete for each in grants.values()):
                 grants = await self._read_grants(rules, objects)
-        restorable = set()
+        restorable, unknown = set(), set()
         for rule in rules:
             for item in instances.trace_rule(rule, objects).missing:
-                is_awaited = instances.awaits_undrop(rule, item)
-                if is_awaited and await self.listings.is_restorable(self.reader.observer, item, self.not_before):
+                if not instances.awaits_undrop(rule, item):
+                    continue
+                is_restorable = await self.listings.is_restorable(self.reader.observer, item, self.not_before)
+                if is_restorable:
                     restorable.add(item.instance)
-        return Account(objects, grants, frozenset(restorable))
+                elif is_restorable is None:
+                    unknown.add(item.instance)
+        return Account(objects, grants, frozenset(restorable), maybe_restorable=frozenset(unknown))
 
     async def _follow(self, rules: Sequence[GrantRule], objects: Objects) -> Objects:
         def wanted(known: Objects) -> set[ListingKey]:

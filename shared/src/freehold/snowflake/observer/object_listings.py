@@ -115,12 +115,20 @@ class Demand:
 
 
 @dataclass(frozen=True)
+class _History:
+    """The objects that can be restored. `dropped` has the `milliseconds` of the drop by those of the creation."""
+
+    dropped: Mapping[int, int]
+    complete: bool
+
+
+@dataclass(frozen=True)
 class ObjectListings:
     """The parsed listings of a process. Hundreds of roles may need the tables of one database."""
 
     _single: SharedReads[Listing] = field(default_factory=SharedReads)
     _split: SharedReads[Mapping[Parts, Listing] | None] = field(default_factory=SharedReads)
-    _dropped: SharedReads[Mapping[int, int]] = field(default_factory=SharedReads)
+    _dropped: SharedReads[_History] = field(default_factory=SharedReads)
     _demand: Demand = field(default_factory=Demand)
 
     async def read(
@@ -170,26 +178,35 @@ class ObjectListings:
                     sources |= dict.fromkeys(group, parent[1])
         return sources
 
-    async def is_restorable(self, observer: Observer, item: Recorded, not_before: float) -> bool:
-        """Return True if UNDROP may bring back a recorded object that is not listed.
+    async def is_restorable(self, observer: Observer, item: Recorded, not_before: float) -> bool | None:
+        """Return True if UNDROP may bring back a recorded object that is not listed, or None if that is unknown.
 
         SHOW ... HISTORY lists a dropped object until its Time Travel ends, but not the contents of a dropped container.
         The object may have been moved before, so any dropped container counts that existed when it was created.
+        Only the listings of its own containers must be complete, because those of a large account never are.
         """
 
-        async def dropped(object_type: str, container: Parts) -> Mapping[int, int]:
+        async def read(object_type: str, container: Parts) -> _History:
             key = observer.view, object_type, container
             return await self._dropped.get(key, not_before, partial(_read_dropped, observer, object_type, container))
 
-        parts = item.name.parts
+        parts, is_known = item.name.parts, True
         own_type = "TABLE" if item.type.endswith("TABLE") else item.type
-        for container in dict.fromkeys((parts[:-1], ())) if own_type in ("TABLE", "SCHEMA", "DATABASE") else ():
-            if item.time in await dropped(own_type, container):
+        if own_type in ("TABLE", "SCHEMA", "DATABASE"):
+            history = await read(own_type, parts[:-1])
+            is_known = history.complete
+            if item.time not in history.dropped and parts[:-1]:
+                history = await read(own_type, ())
+            if item.time in history.dropped:
                 return True
-        for container_type in ("DATABASE", "SCHEMA")[: len(parts) - 1]:
-            if any(start <= item.time <= end for start, end in (await dropped(container_type, ())).items()):
+        for depth, container_type in enumerate(("DATABASE", "SCHEMA")[: len(parts) - 1]):
+            history = await read(container_type, ())
+            if depth and not history.complete:
+                history = await read(container_type, parts[:depth])
+            if any(start <= item.time <= end for start, end in history.dropped.items()):
                 return True
-        return False
+            is_known &= history.complete
+        return False if is_known else None
 
 
 def is_unusable(error: SnowflakeError | InvalidName) -> bool:
@@ -278,8 +295,8 @@ async def _list_account(observer: Observer, object_type: str) -> dict[Name, Row]
     return {ObjectScope(securable, (str(row.get("database_name") or ""),)).parse_name(row): row for row in rows}
 
 
-async def _read_dropped(observer: Observer, object_type: str, container: Parts) -> Mapping[int, int]:
-    """Return the `milliseconds` of the drop by those of the creation, for the objects that can be restored."""
+async def _read_dropped(observer: Observer, object_type: str, container: Parts) -> _History:
+    """Return the dropped objects of a type in a container. A missing container has none."""
     query = sql.keywords(f"SHOW {LISTED_TYPES[object_type].plural} HISTORY")
     if object_type != "DATABASE":
         query = sql.sql("{show} IN {place}", show=query, place=sql.name_sql(Binding(container_part(container))))
@@ -288,9 +305,10 @@ async def _read_dropped(observer: Observer, object_type: str, container: Parts) 
     except SnowflakeError as error:
         if not is_unusable(error):
             raise
-        return {}
+        return _History({}, complete=error.number in NOT_VISIBLE_NUMBERS)
     times = ((row.get("created_on"), row.get("dropped_on")) for row in rows)
-    return {milliseconds(a): milliseconds(b) for a, b in times if isinstance(a, datetime) and isinstance(b, datetime)}
+    found = {milliseconds(a): milliseconds(b) for a, b in times if isinstance(a, datetime) and isinstance(b, datetime)}
+    return _History(found, complete=len(rows) < SHOW_ROW_LIMIT)
 
 
 def _parse_listing(scope: ObjectScope, rows: Mapping[Name, Row]) -> Listing:

@@ -600,7 +600,8 @@ def _current_items(decision: Decision, objects: Objects) -> Iterator[Recorded]:
 
 
 def _restorable(decision: Decision, account: Account) -> list[Recorded]:
-    missing = (each for each in decision.selection.trace.missing if each.instance in account.restorable)
+    awaited = account.restorable | account.maybe_restorable
+    missing = (each for each in decision.selection.trace.missing if each.instance in awaited)
     return [each for each in missing if instances.awaits_undrop(decision.rule, each)]
 
 

@@ -207,6 +207,7 @@ class Account:
         skipped_futures: The future grants of patterns that are not made. See `FutureGrantLimits`.
         logins: The pairs of user and role with which protected ProviderConfigs log in.
         clones: The periods of the clones of the deciding namespace, by their names.
+        maybe_restorable: The recorded objects that are missing, and whose SHOW ... HISTORY is incomplete.
     """
 
     objects: Objects = field(default_factory=Objects)
@@ -215,6 +216,7 @@ class Account:
     skipped_futures: frozenset[Grant] = frozenset()
     logins: frozenset[tuple[str, str]] = frozenset()
     clones: Mapping[Parts, ClonePeriod] = field(default_factory=dict)
+    maybe_restorable: frozenset[Instance] = frozenset()
 
     def grants_of(self, grantee: Grantee) -> GranteeGrants:
         """Return the grants of a grantee. One that was not read has none."""

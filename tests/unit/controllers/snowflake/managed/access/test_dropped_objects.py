@@ -217,3 +217,24 @@ async def test_claim_holds_up_neither_the_rename_nor_the_drop_of_its_container(r
     rig.run("UNDROP SCHEMA D.NEW", "UNDROP TABLE D.NEW.A")
     await rig.check_released_claims()
     assert rig.grants() == set()
+
+
+@pytest.mark.parametrize(("dropped", "place"), [("TABLE D.S.A", 'SCHEMA "D"."S"'), ("SCHEMA D.S", 'DATABASE "D"')])
+async def test_claim_stays_while_the_history_times_out(rig: AccessEstate, dropped: str, place: str) -> None:
+    key = await rig.declare(SPELLINGS["single"])
+    rig.run(f"DROP {dropped}")
+    for each in (place, "ACCOUNT"):
+        rig.time_out(f"SHOW {dropped.partition(' ')[0]}S HISTORY IN {each} LIMIT 10000")
+    await rig.remove(key)
+    rig.run(f"UNDROP {dropped}")
+    await rig.check_released_claims()
+    assert (rig.grants(), rig.claims) == (set(), [])
+
+
+async def test_claim_ends_although_the_history_of_the_account_times_out(rig: AccessEstate) -> None:
+    key = await rig.declare(SPELLINGS["single"])
+    rig.run("ALTER TABLE D.S.A SET DATA_RETENTION_TIME_IN_DAYS = 0", "DROP TABLE D.S.A")
+    for each in ("TABLES", "SCHEMAS"):
+        rig.time_out(f"SHOW {each} HISTORY IN ACCOUNT LIMIT 10000")
+    await rig.remove(key)
+    assert not rig.claims

@@ -93,9 +93,8 @@ class Proofs:
         return Found(claim, doubt, "it has replaced the claimed object" if earlier and not is_moved else "")
 
     async def _is_owner(self, client: Observer, observed: Observation) -> bool:
-        owner_type = observed.row.get("owner_role_type", "ROLE")
-        database = () if owner_type == "ROLE" else client.target.parts[:1]
-        key = client.settings, client.role, observed.owner, database
+        database = client.target.parts[:1] if observed.owner_type == "DATABASE ROLE" else ()
+        key = client.settings, client.role, observed.owner, observed.owner_type, database
         return await self._once(key, partial(is_owner, client, observed))
 
     async def select_grants(

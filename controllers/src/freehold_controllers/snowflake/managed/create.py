@@ -206,7 +206,7 @@ async def record_created(
     if observed is None or not observed.has_created_on:
         raise ReconcileError.of(_owned_by_future_grant(client, None))
     listed, observed = observed, await observer.with_inherited_owner(client, observed, created=True)
-    if client.target.binding is None and observed.owner != client.role and not observed.owner_inherited:
+    if client.target.binding is None and not observed.is_owned_by(client.role) and not observed.owner_inherited:
         raise ReconcileError.of(_owned_by_future_grant(client, observed))
     # For a binding, record the value that was sent. Another user may have changed it before the observation.
     answered = previous_attempt is None or previous_attempt.pending_since is None

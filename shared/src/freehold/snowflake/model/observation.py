@@ -130,6 +130,16 @@ class Observation:
         value = self.row.get("owner")
         return unquote(value) if isinstance(value, str) and value else None
 
+    @property
+    def owner_type(self) -> str | None:
+        """The type of the owner, such as ROLE, DATABASE ROLE or APPLICATION. None if Snowflake does not report it."""
+        value = self.row.get("owner_role_type")
+        return None if is_blank(value) else str(value).upper().replace("_", " ")
+
+    def is_owned_by(self, role: str) -> bool:
+        """Return True if an account role is the owner. A database role or an application can have the same name."""
+        return self.owner == role and self.owner_type in (None, "ROLE")
+
 
 Depth = Literal["shallow", "deep"]
 

@@ -14,7 +14,12 @@ from freehold.base.identifiers import InvalidName, printed_forms
 from freehold.base.identity import Name, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import NOT_VISIBLE_NUMBERS, SnowflakeError, unrecognized_row_error
+from freehold.snowflake.client.errors import (
+    NOT_VISIBLE_NUMBERS,
+    ListingTimedOut,
+    SnowflakeError,
+    unrecognized_row_error,
+)
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.kinds.common.grant_rows import (
@@ -433,7 +438,7 @@ async def read_grantable(observer: Observer, rule: GrantRule, role: str) -> froz
         try:
             rows = await observer.query(show_grants_to(role_part(each.parts)))
             inherited = granted_roles(rows, database)
-        except InvalidName:
+        except (InvalidName, ListingTimedOut):
             return None
         except SnowflakeError as error:
             if error.error_class is not ErrorClass.MISSING and error.number not in NOT_VISIBLE_NUMBERS:

@@ -401,23 +401,34 @@ async def with_inherited_owner(observer: Observer, observed: Observation, *, cre
     a user of that role may have created the object.
     """
     observed = await with_owner(observer, observed)
-    if observer.target.binding is not None or observed.owner in (None, observer.role):
+    if observer.target.binding is not None or observed.owner is None or observed.is_owned_by(observer.role):
         return observed
     owner = await future_owner(observer)
-    explained = owner is not None and observed.owner in (*printed_forms(*owner.parts), *printed_forms(owner.parts[-1]))
-    if not explained:
-        owner = parse_owner(observer.target, observed.row.get("owner_role_type"), observed.owner) if created else None
+    if owner is None or not _shows_owner(observed, owner):
+        owner = _owning_role(observer.target, observed) if created else None
     return replace(observed, owner_inherited=owner is not None and await inherits_role(observer, owner))
 
 
 async def is_owner(observer: Observer, observed: Observation) -> bool:
     """Return True if our role owns an object or inherits its owner."""
     observed = await with_owner(observer, observed)
-    if observed.owner in (None, observer.role):
-        return observed.owner is not None
-    return await inherits_role(
-        observer, parse_owner(observer.target, observed.row.get("owner_role_type"), observed.owner)
-    )
+    if observed.is_owned_by(observer.role):
+        return True
+    owner = _owning_role(observer.target, observed)
+    return owner is not None and await inherits_role(observer, owner)
+
+
+def _shows_owner(observed: Observation, role: Name) -> bool:
+    role_type = "DATABASE ROLE" if role.parts[1:] else "ROLE"
+    names = (*printed_forms(*role.parts), *printed_forms(role.parts[-1]))
+    return observed.owner in names and observed.owner_type in (None, role_type)
+
+
+def _owning_role(target: Target, observed: Observation) -> Name | None:
+    """Return the owner, or None if it is unknown or not a role."""
+    if observed.owner is None or observed.owner_type not in (None, "ROLE", "DATABASE ROLE"):
+        return None
+    return parse_owner(target, observed.owner_type, observed.owner)
 
 
 async def _query_if_visible(observer: Observer, query: Sql) -> Sequence[Row]:
@@ -441,5 +452,8 @@ async def with_owner(observer: Observer, observed: Observation) -> Observation:
     object_type = sql.keywords(observer.kind.securable)
     query = sql.sql("SHOW GRANTS ON {of} {name}", of=object_type, name=observer.target.name)
     rows = await _query_if_visible(observer, query)
-    owners = [row.get("grantee_name") for row in rows if row.get("privilege") == "OWNERSHIP"]
-    return replace(observed, row={**observed.row, "owner": owners[0]}) if owners else observed
+    for row in rows:
+        if row.get("privilege") == "OWNERSHIP":
+            owner = {"owner": row.get("grantee_name"), "owner_role_type": row.get("granted_to")}
+            return replace(observed, row={**observed.row, **owner})
+    return observed

@@ -150,7 +150,7 @@ def _grant_to_use(used: TouchedObject, role: str) -> str:
 async def _owns_target(observer: Observer) -> bool:
     with suppress(SnowflakeError):
         observed = await observer.observe("shallow")
-        return observed is not None and observed.owner == observer.role
+        return observed is not None and observed.is_owned_by(observer.role)
     return False
 
 

@@ -354,7 +354,7 @@ def matches_pending_create(subject: ReconcileInput, observed: Observation) -> bo
 
 def is_owned_by_role(subject: ReconcileInput, observed: Observation) -> bool:
     """Return True if the session role is or inherits the owner, or the target is a binding, which has none."""
-    return subject.target.binding is not None or observed.owner == subject.role or observed.owner_inherited
+    return subject.target.binding is not None or observed.is_owned_by(subject.role) or observed.owner_inherited
 
 
 def format_diffs(diffs: Sequence[FieldDiff]) -> str:

@@ -407,7 +407,7 @@ async def _verify_adoption(
     proof = handle.spec.ownership
     # Only the team's own login counts. Reading the role hierarchy is left to deep observations.
     if proof and proof.unverified and client.settings.provider.partition("/")[0] == handle.spec.holder.namespace:
-        is_due = ctx.observed_deep or observed.owner == client.role
+        is_due = ctx.observed_deep or observed.is_owned_by(client.role)
         if is_due and await is_owner(client, observed):
             await handle.update_lifecycle(proof=proof.model_copy(update={"unverified": None}))
     ctx.writer.report_ignored_access(handle.spec.ownership)

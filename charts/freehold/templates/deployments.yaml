@@ -36,7 +36,7 @@ spec:
       serviceAccountName: {{ $fullname }}-{{ $component }}
       {{- include "freehold.nonEmpty" (dict "imagePullSecrets" $.Values.image.pullSecrets "securityContext" $values.podSecurityContext) | trim | nindent 6 }}
       {{- include "freehold.nonEmpty" (pick $values "priorityClassName" "nodeSelector" "tolerations" "affinity") | trim | nindent 6 }}
-      # A controller waits up to 60 seconds for running statements.
+      # A controller gives running reconciles 25 seconds to finish, and then aborts them.
       terminationGracePeriodSeconds: {{ $webhook | ternary 30 90 }}
       containers:
         - name: {{ $component }}

@@ -73,6 +73,7 @@ from freehold_controllers.runtime.manager import (
 from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch, no_group
 from freehold_controllers.runtime.worker import Forget, KeyHooks, Reconcile, ReconcileOutcome
+from freehold_controllers.snowflake.custom.base import CustomReconciler
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
@@ -80,6 +81,7 @@ from freehold_controllers.snowflake.dry_run.read_only import build_reconciler
 from freehold_controllers.snowflake.managed.connector import Connector
 from freehold_controllers.snowflake.managed.context import Dependencies, provider_name, with_cached_provider
 from freehold_controllers.snowflake.managed.external import InFlightStatements
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_controllers.snowflake.rate_limits import AccountRateLimits, RateLimitSharing
 from freehold_controllers.snowflake.registry.guard import RegistryGuard, RegistryOptions
 from freehold_controllers.snowflake.registry.store import MarkingClaimStore
@@ -92,7 +94,9 @@ FIELD_MANAGER = "freehold-snowflake"
 name must not depend on the process that runs a domain.
 """
 
-_CUSTOM_RECONCILERS: Mapping[Domain, Mapping[ResourceType, Callable[[Dependencies], Reconcile]]] = {
+_Reconciler = ManagedReconciler | CustomReconciler | ProviderConfigReconciler
+
+_CUSTOM_RECONCILERS: Mapping[Domain, Mapping[ResourceType, Callable[[Dependencies], _Reconciler]]] = {
     Domain.ACCOUNT: {PROVIDER_CONFIG.path: ProviderConfigReconciler},
     Domain.SCHEMA: {
         FIELD_EXPORT.resource.path: FieldExportReconciler,
@@ -249,7 +253,7 @@ async def serve(
         manager.replicas.require_active()
 
     def forget(key: Key) -> None:
-        reconciler.forget(key)
+        by_kind.get(key.kind, reconciler).forget(key)
 
     def restore(resource: Object) -> bool:
         return reconciler.resync.restore(resource)
@@ -332,7 +336,7 @@ async def serve(
             locks=locks,
         )
         reconciler = build_reconciler(deps)
-        by_kind: dict[str, Reconcile] = {}
+        by_kind: dict[str, _Reconciler] = {}
         singletons: list[BackgroundTask] = []
         for domain in domains:
             by_kind |= {kind.name: reconciler for kind in kinds_in_domain(domain)}

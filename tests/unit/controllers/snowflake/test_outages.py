@@ -9,6 +9,7 @@ from datetime import timedelta
 from functools import partial
 from types import SimpleNamespace
 from typing import cast
+from unittest.mock import ANY, patch
 
 import pytest
 
@@ -28,6 +29,7 @@ from freehold_controllers.runtime.watches import ReconcileRequest
 from freehold_controllers.runtime.worker import PauseGroup
 from freehold_controllers.runtime.workqueue import RETRY_BACKOFF, WorkQueue
 from freehold_controllers.snowflake.main import _on_breaker_change
+from tests.harness.fakes.provider_config import ProviderConfigEnv
 from tests.harness.fakes.reconciler import SETTINGS, CrashPoint, ReconcilerEnv
 
 OPEN = CircuitOpen("nothing is sent", retry_in=42)
@@ -178,3 +180,13 @@ async def test_one_resource_probes_during_outage_and_all_resume_after_it() -> No
         assert account.logins == FAILURE_THRESHOLD + probes + 1
         # The ProviderConfig is enqueued when the breaker opens and when it closes, to update its status.
         assert controller.enqueued == [(Key("ProviderConfig", *SETTINGS.provider.split("/")), Priority.RETRY)] * 2
+
+
+async def test_open_circuit_is_a_warning_on_the_provider_config() -> None:
+    env = ProviderConfigEnv()
+    with (
+        patch.object(type(env.breakers), "open_reason", return_value="repeated failures"),
+        patch.object(type(env.dependencies), "record_event") as record_event,
+    ):
+        await env.reconcile()
+    record_event.assert_any_call(ANY, "CircuitOpen", "repeated failures", type_="Warning")

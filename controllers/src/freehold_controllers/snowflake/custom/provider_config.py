@@ -229,7 +229,7 @@ class ProviderConfigReconciler:
         try:
             config = await deps.kube.get(PROVIDER_CONFIG.path, key.name, key.namespace)
         except NotFound:
-            self._annotation_errors.pop(key, None)
+            self.forget(key)
             return Forget()
         self._warn_invalid_confirmation(config)
         if config.deleting:
@@ -238,6 +238,11 @@ class ProviderConfigReconciler:
         if not deps.read_only:
             config = await finalizers.add(deps.kube, PROVIDER_CONFIG.path, config, deps.manager)
         return await self._verify(config)
+
+    def forget(self, key: Key) -> None:
+        """Drop the in-memory state of a ProviderConfig that is deleted or has moved to another replica."""
+        self._deps.tracker.forget(key)
+        self._annotation_errors.pop(key, None)
 
     def _warn_invalid_confirmation(self, config: Object) -> None:
         """Record one Event for an invalid confirmation annotation. The webhook skips annotation-only changes."""
@@ -378,7 +383,7 @@ class ProviderConfigReconciler:
             if update.message not in reported:
                 reported.add(update.message)
                 message = f"{update.message} ({trace})" if trace else update.message
-                is_normal = update.is_true and update.reason != Reason.TERMINATING
+                is_normal = update.is_true and update.reason not in (Reason.TERMINATING, Reason.CIRCUIT_OPEN)
                 deps.record_event(config, update.reason, message, type_="Normal" if is_normal else "Warning")
         await self._status_writer(config).write_conditions(updates, **fields)
 

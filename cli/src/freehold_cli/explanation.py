@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 from typing import Any
@@ -68,13 +68,11 @@ class AdmissionFinding:
 
 @dataclass(frozen=True, slots=True)
 class ExplainRequest:
-    """The resource to explain. `spec` and `annotations` come from a manifest. A spec of None means the stored one."""
+    """The resource to explain."""
 
     kind: DeclaredKind
     namespace: str
     name: str
-    spec: Mapping[str, Any] | None = None
-    annotations: Mapping[str, str] = field(default_factory=dict)
 
     def __str__(self) -> str:
         return f"{self.kind.name} {self.namespace}/{self.name}" if self.namespace else f"{self.kind.name} {self.name}"
@@ -105,15 +103,12 @@ class Explanation:
 
 
 async def explain_resource(store: ClaimStore, request: ExplainRequest, configs: Sequence[Object] = ()) -> Explanation:
-    """Explain why admission would accept or deny a resource. Uses live reads and writes nothing."""
-    resource = stored = await store.get(request.kind.resource.path, request.namespace, request.name)
-    if request.spec is not None:
-        metadata = {"name": request.name, "namespace": request.namespace, "annotations": request.annotations}
-        resource = apply_manifest({"kind": request.kind.name, "metadata": metadata, "spec": request.spec}, stored)
-    if resource is None:
+    """Explain why admission would accept or deny a stored resource. Uses live reads and writes nothing."""
+    stored = await store.get(request.kind.resource.path, request.namespace, request.name)
+    if stored is None:
         message = "resource not found; check the name, or pass its manifest with --filename"
         return Explanation(request, (AdmissionFinding(CheckResult.DENIED, message),))
-    return Explanation(request, await explain_change(store, request.kind, resource, stored, configs))
+    return Explanation(request, await explain_change(store, request.kind, stored, stored, configs))
 
 
 async def explain_manifest(store: ClaimStore, manifest: Mapping[str, Any], configs: Sequence[Object]) -> Explanation:

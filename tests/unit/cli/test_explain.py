@@ -169,9 +169,8 @@ def test_misspelled_field_of_a_manifest_is_located(cluster: CliCluster, tmp_path
 
 async def test_validation_errors_are_reported(claimed: CliCluster) -> None:
     kind = replace(KINDS["Database"], validate=lambda _spec: ("spec.x: no schedule",))
-    result = await explain_resource(
-        ClaimStore(claimed.kube, resolve_holder), ExplainRequest(kind, "b", "mine", {"name": "NEW"})
-    )
+    claimed.add_database("b", "mine", "NEW")
+    result = await explain_resource(ClaimStore(claimed.kube, resolve_holder), ExplainRequest(kind, "b", "mine"))
     assert result.findings[0] == AdmissionFinding(CheckResult.DENIED, "spec.x: no schedule")
 
 

@@ -27,7 +27,14 @@ from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_cli.explanation import CheckResult, ExplainRequest, explain_resource
+from freehold_cli.explanation import (
+    CheckResult,
+    ExplainRequest,
+    Explanation,
+    explain_change,
+    explain_manifest,
+    explain_resource,
+)
 from freehold_cli.plan import session
 from freehold_cli.plan.output import PlanAction, PlanEntry
 from freehold_cli.plan.postgres import plan_postgres
@@ -70,6 +77,7 @@ class Case:
         pending: Resources that are replaced last, and not reconciled. The plan shows the change that will follow.
         policy: The installation's flags. The CLI cannot read them, so it is not asked about `FLAG_CHECKS`.
         same_text: False if the reconciler has its own message.
+        crd_error: The message of the CLI if the CRD rejects the manifest before admission.
     """
 
     check: str
@@ -83,6 +91,7 @@ class Case:
     pending: Sequence[tuple[str, str, Spec]] = ()
     policy: Policy = field(default=POLICY)
     same_text: bool = True
+    crd_error: str = ""
     annotations: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -384,7 +393,8 @@ CASES = {
     "export": Case("", "FieldExport", EXPORT, ALLOWED, "", given=A_DATABASE),
     "export of an unknown kind": Case(
         "spec_valid", "FieldExport",
-        {**EXPORT, "from": {"resource": {"kind": "None", "name": "x"}, "path": ".status.a"}}
+        {**EXPORT, "from": {"resource": {"kind": "None", "name": "x"}, "path": ".status.a"}},
+        crd_error="spec.from.resource.kind: must be one of",
     ),
     "class": Case("", "PostgresClusterClass", CLASS, ALLOWED, ""),
     "invalid class": Case("spec_valid", "PostgresClusterClass", {**CLASS, "config": {"pgHBA": ["no"]}}, reason=INVALID),
@@ -521,6 +531,11 @@ class Installation:
             return await plan_entries(self.kube, [new.raw], policy=LOGIN)
 
 
+def _manifest(kind: str, spec: Spec, annotations: Mapping[str, str]) -> dict[str, object]:
+    metadata = {"name": "x", "namespace": _key(kind, "x").namespace, "annotations": annotations}
+    return {"apiVersion": DECLARED[kind].resource.path.api_version, "kind": kind, "metadata": metadata, "spec": spec}
+
+
 def _key(kind: str, qualified_name: str) -> Key:
     namespace, _, name = qualified_name.rpartition("/")
     return Key(kind, (namespace or "n") if DECLARED[kind].resource.path.namespaced else "", name)
@@ -559,15 +574,19 @@ async def test_all_callers_reach_the_same_verdict(case: Case, monkeypatch: pytes
     assert text in "; ".join((result.message, *result.warnings))
 
     if case.check not in FLAG_CHECKS:
-        explained = await explain_resource(
-            site.store, ExplainRequest(kind, key.namespace, key.name, case.spec, case.annotations), site.configs
-        )
+        if case.kind in DECLARED_KINDS:
+            manifest = _manifest(case.kind, case.spec, case.annotations)
+            explained = await explain_manifest(site.store, manifest, site.configs)
+        else:
+            # `claims explain` skips the manifest of a ProviderConfig.
+            rows = await explain_change(site.store, kind, new, old, site.configs)
+            explained = Explanation(ExplainRequest(kind, key.namespace, key.name), rows)
         verdicts = {each.verdict for each in explained.findings}
         assert (CheckResult.DENIED in verdicts, explained.accepted) == (
             case.outcome is DENIED,
             case.outcome is ALLOWED,
         )
-        assert text in "; ".join(each.message for each in explained.findings)
+        assert (case.crd_error or text) in "; ".join(each.message for each in explained.findings)
         if (entries := await site.plan(new)) is not None:
             unconfirmed = case.check == "change_confirmed"
             denied = unconfirmed or ((case.outcome is not ALLOWED or bool(case.reason)) and not case.pending)
@@ -592,17 +611,18 @@ async def test_unchanged_manifest_gets_the_verdict_of_the_reconciler() -> None:
     # The API server stores defaults that the manifest leaves out.
     await site.apply("Database", "x", {**DATABASE, "paused": False})
 
-    async def verdict(spec: Spec | None) -> CheckResult:
-        explained = await explain_resource(site.store, ExplainRequest(KINDS["Database"], "n", "x", spec))
+    async def verdict(spec: Spec) -> CheckResult:
+        explained = await explain_manifest(site.store, _manifest("Database", spec, {}), ())
         return explained.findings[-1].verdict
 
-    assert [await verdict(None), await verdict(DATABASE)] == [CheckResult.DENIED] * 2
+    stored = await explain_resource(site.store, ExplainRequest(KINDS["Database"], "n", "x"))
+    assert [stored.findings[-1].verdict, await verdict(DATABASE)] == [CheckResult.DENIED] * 2
     assert await verdict({**DATABASE, "paused": True}) is CheckResult.NOTE
 
 
 async def test_cli_notes_a_privileged_role_and_still_checks_the_claim() -> None:
     site, kind = Installation(CASES["second owner of a privileged role"]), KINDS["AccountRoleAssignment"]
-    first, *others = (await explain_resource(site.store, ExplainRequest(kind, "n", "x", ADMIN))).findings
+    first, *others = (await explain_manifest(site.store, _manifest(kind.name, ADMIN, {}), ())).findings
     assert first.verdict is CheckResult.UNKNOWN
     assert "unless the installation allows the role" in first.message
     assert [each.verdict for each in others] == [CheckResult.OK] * 2

@@ -195,7 +195,7 @@ def _drop_risks(kind: Kind, *, is_recreated: bool) -> Iterator[tuple[Risk, str]]
 
 
 def _creation_risks(effect: Created) -> Iterator[tuple[Risk, str]]:
-    if getattr(effect.spec, "target_type", "ACCOUNT") != "ACCOUNT":
+    if getattr(effect.spec, "target_type", None) == "USER":
         yield PROTECTION, f"is set, {_PRECEDENCE}"
     if effect.kind.name == _LIFECYCLE_APPLICATION:
         yield DATA, f"is set, {_DELETES_ROWS}"

@@ -54,6 +54,7 @@ REQUIRED: dict[str, Manifest] = {
         "policyName": "D.PUBLIC.L",
     },
     "AccountParameter": {"name": None},
+    "EventTableAttachment": {"name": None, "eventTableName": "D.PUBLIC.E"},
 }
 
 
@@ -63,6 +64,7 @@ def estate(monkeypatch: pytest.MonkeyPatch) -> Estate:
     for each in (
         "CREATE DATABASE D",
         "CREATE WAREHOUSE READING",
+        "CREATE EVENT TABLE D.PUBLIC.E",
         "CREATE TABLE D.PUBLIC.T (A VARCHAR)",
         "CREATE MASKING POLICY D.PUBLIC.M AS (V VARCHAR) RETURNS VARCHAR -> '*'",
         "CREATE MASKING POLICY D.PUBLIC.N AS (V VARCHAR) RETURNS VARCHAR -> V",
@@ -155,6 +157,7 @@ CASES = [
     case("StorageLifecyclePolicy", {"archiveForDays": 90}, {"archiveForDays": 91}),
     case("StorageLifecyclePolicyApplication", None, {}, dropsData="archives or deletes rows"),
     case("StorageLifecyclePolicyApplication", {}, None),
+    case("EventTableAttachment", None, {"targetType": "DATABASE", "targetName": "D"}),
     case("PasswordPolicy", {**IN_SCHEMA, "passwordMinLength": 20}, IN_SCHEMA, removesProtection="passwordMinLength"),
     case("User", {"networkPolicy": "OFFICE"}, {}, removesProtection="networkPolicy is unset"),
     case("User", {}, {"networkPolicy": "OFFICE"}, removesProtection="takes precedence"),

@@ -55,7 +55,7 @@ _NAMESPACE_PATTERN = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 
 def list_claims(options: ClaimListOptions) -> None:
     """Print the claims that match all filters."""
-    holder_kind = parse_kind(options.kind).name if options.kind else None
+    holder_kind = _parse_declared_kind(options.kind).name if options.kind else None
 
     def matches(spec: ClaimSpec) -> bool:
         actual_origin = spec.proof.origin if spec.proof else OriginFilter.NONE
@@ -270,10 +270,14 @@ def _read_declared_kinds(files: list[Path], namespace: str, *, enforce: bool) ->
     return manifests
 
 
+def _parse_declared_kind(name: str) -> DeclaredKind:
+    custom = (each for each in CUSTOM_KINDS.values() if is_named(each.resource, name))
+    return next(custom, None) or parse_kind(name)
+
+
 def _request_from_arguments(kind: str, qualified_name: str, default_namespace: str) -> ExplainRequest:
     namespace, _, name = qualified_name.rpartition("/")
-    custom = (each for each in CUSTOM_KINDS.values() if is_named(each.resource, kind))
-    found: DeclaredKind = next(custom, None) or parse_kind(kind)
+    found = _parse_declared_kind(kind)
     return ExplainRequest(found, (namespace or default_namespace) if found.resource.path.namespaced else "", name)
 
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 import re
 import signal
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from itertools import zip_longest
 from typing import Any
 
@@ -97,11 +98,17 @@ def fail_all(messages: Sequence[str], code: int = EXIT_FAILURE) -> typer.Exit:
 
 def confirm(question: str) -> None:
     """Ask a question on standard error, and exit unless the answer is yes."""
-    # The handler of asyncio would wait for the answer.
-    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
-    try:
+    with interruptible():
         if not typer.confirm(question, err=True):
             raise fail("nothing was changed")
+
+
+@contextmanager
+def interruptible() -> Iterator[None]:
+    """Let Ctrl-C end a prompt. The signal handler of asyncio would wait for the answer."""
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    try:
+        yield
     finally:
         signal.signal(signal.SIGINT, previous)
 

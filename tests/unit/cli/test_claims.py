@@ -90,6 +90,7 @@ def test_liveness_check_lists_each_type_once_per_namespace(cluster: CliCluster) 
 def test_list_exits_0_when_empty_and_2_for_unknown_kind(populated: CliCluster) -> None:
     empty = populated.run("claims", "list", "--namespace=c")
     assert (empty.exit_code, empty.stdout, empty.stderr) == (0, "", "No claims found.\n")
+    assert populated.run("claims", "list", "--kind=PostgresDatabase").exit_code == 0
     wrong = populated.run("claims", "list", "--kind=tabel")
     assert wrong.exit_code == 2
     assert "unknown kind 'tabel'; use one of" in wrong.stderr

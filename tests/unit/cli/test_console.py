@@ -74,3 +74,7 @@ def test_help_shows_no_python_types(command: str) -> None:
     assert result.exit_code == 0
     assert "<bool>" not in result.stdout
     assert "<list" not in result.stdout
+
+
+def test_verify_accepts_the_short_name_of_a_kind() -> None:
+    assert "cannot ask for confirmation" in RUNNER.invoke(app, ["verify", "--kind=wh"]).stderr

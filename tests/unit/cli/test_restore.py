@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import signal
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from copy import deepcopy
@@ -254,3 +255,13 @@ async def test_future_grant_is_revoked_from_replicas_that_are_older_than_it(esta
     estate.delete(key)
     await estate.settle()
     assert [each["privilege"] for each in estate.sql("SHOW GRANTS TO ROLE A")] == ["USAGE"]
+
+
+async def test_first_interrupt_ends_the_prompt(estate: Estate, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(typer, "prompt", lambda _: signal.raise_signal(signal.SIGINT))
+    previous = signal.signal(signal.SIGINT, signal.SIG_IGN)
+    try:
+        with pytest.raises(KeyboardInterrupt):
+            await estate.restore(yes=False)
+    finally:
+        signal.signal(signal.SIGINT, previous)

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from freehold.api.access import WILDCARD, matches
 from freehold.base.text import suggest
+from freehold.snowflake.kinds.registry import KINDS
 
 _PART = re.compile(r'"((?:[^"]|"")++)"?|([^."\s]++)')
 
@@ -123,5 +124,8 @@ def _kinds(text: str, known: Collection[str]) -> Collection[str]:
         return known
     if name := by_lowercase.get(wanted) or by_lowercase.get(wanted.removesuffix("s")):
         return (name,)
+    for kind in KINDS.values():
+        if kind.name in known and wanted in (kind.resource.path.plural, *kind.resource.short_names):
+            return (kind.name,)
     hint = suggest(wanted, known) or "; run `freehold kinds` to list the kinds"
     raise InvalidSelection(f"--kind: {text!r} is not a kind that can be imported{hint}")

@@ -124,14 +124,20 @@ async def _restore(
         )
     if options.dry_run:
         return
-    if not options.yes and typer.prompt(f"Type {account.current.name} to continue") != account.current.name:
-        raise console.fail("the name does not match; nothing was changed")
+    if not options.yes:
+        _confirm(account.current.name)
 
     if registry and old:
         await fence.create_fence(registry, old)
     with show_progress() as progress:
         await api.write(account, progress)
     _print_result(options, rebinding)
+
+
+def _confirm(name: str) -> None:
+    with console.interruptible():
+        if typer.prompt(f"Type {name} to continue") != name:
+            raise console.fail("the name does not match; nothing was changed")
 
 
 async def _read_registry(

@@ -18,7 +18,7 @@ _FILES = ("snowflake.sql", "key.sh", "manifests.yaml")
 
 _EXAMPLE_ACCOUNT = "MYORG-MYACCOUNT"
 _ACCOUNT = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,254}")
-_NAMESPACE = re.compile(r"[a-z0-9][a-z0-9-]{0,62}")
+_NAMESPACE = re.compile(r"[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
 
 
 class _Template(Template):

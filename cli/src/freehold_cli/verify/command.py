@@ -8,7 +8,7 @@ import signal
 import sys
 from collections import Counter
 from collections.abc import Collection, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from difflib import get_close_matches
 from functools import partial
 from pathlib import Path
@@ -19,6 +19,7 @@ import typer
 from freehold.base.text import format_names, pluralize
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli import console
+from freehold_cli.kinds import find_kind
 from freehold_cli.login.progress import show_progress
 from freehold_cli.login.run import EXIT_INTERRUPTED, on_signals, run_with_login
 from freehold_cli.login.session import Login
@@ -39,6 +40,7 @@ _COST = (
 
 def run(options: VerifyOptions, login: LoginOptions) -> None:
     """Run the command."""
+    options = replace(options, kind=[_full_name(each) for each in options.kind or ()])
     try:
         limits = Limits(options.prefix)
         _check_options(options)
@@ -50,6 +52,11 @@ def run(options: VerifyOptions, login: LoginOptions) -> None:
     # A new session selects the warehouse of the login, and its queries would resume it.
     warehouse = warehouse_name(limits)
     raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config, warehouse=warehouse))
+
+
+def _full_name(name: str) -> str:
+    kind = find_kind(name)
+    return kind.name if kind else name
 
 
 def _check_options(options: VerifyOptions) -> None:

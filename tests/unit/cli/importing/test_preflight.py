@@ -132,7 +132,7 @@ def test_import_fails_without_one_of_the_grants(estate: RoleSessions, tmp_path: 
 
 def test_script_has_only_the_needs_of_the_selection(estate: RoleSessions) -> None:
     add_governed_database(estate)
-    assert prepare(estate, "--kind=Database") == ['GRANT ROLE "SYSADMIN" TO ROLE "R"']
+    assert prepare(estate, "--kind=db") == ['GRANT ROLE "SYSADMIN" TO ROLE "R"']
 
 
 def test_script_is_enough_for_the_sample_of_every_kind(tmp_path: Path) -> None:

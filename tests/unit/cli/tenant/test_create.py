@@ -55,7 +55,7 @@ def test_edited_files_are_not_overwritten(tmp_path: Path) -> None:
     "arguments",
     [
         *("sales-eu", "sales_eu", "freehold", "registry", "snowflake", "public", "default", "platform"),
-        *("sales --platform-namespace=a;b", 'sales --account=a"b'),
+        *("sales --platform-namespace=a;b", "sales --platform-namespace=a-", 'sales --account=a"b'),
     ],
 )
 def test_overlapping_or_invalid_name_is_refused(arguments: str) -> None:

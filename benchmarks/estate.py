@@ -47,7 +47,7 @@ from selenium.webdriver.common.by import By
 from benchmarks.harness.installation import ROLE, USER, Installation, poll_until, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import FOLDER, RecordOption
-from benchmarks.harness.usage import ProcessUsage
+from benchmarks.harness.usage import ProcessUsage, child_cpu_seconds
 from freehold.claims.model import CLAIM
 from freehold_devstack.base import progress
 from tests.harness.claim_records import record_of
@@ -81,19 +81,20 @@ REPORT_GOALS = (
 )
 
 
-def _create_account(emulator: EmulatorProcess, estate: Estate) -> None:
+def create_account(emulator: EmulatorProcess, estate: Estate) -> None:
     with progress.task("the account"):
         for role, statement in estate.statements():
             emulator.sql(statement, role)
 
 
-def _import(installation: Installation, namespace: str, out: Path) -> None:
+def import_account(installation: Installation, namespace: str, out: Path, *options: str) -> None:
     """Run `freehold import` with the ProviderConfig in the cluster. Its summary goes to standard error."""
     command = (BIN / "freehold", "import", f"--namespace={namespace}", f"--out={out}", installation.allowed_hosts)
-    subprocess.run(command, env=installation.control_plane.process_environment, stdout=sys.stderr, check=True)
+    environment = installation.control_plane.process_environment
+    subprocess.run((*command, *options), env=environment, stdout=sys.stderr, check=True)
 
 
-def _documents(folder: Path) -> Iterator[tuple[str, int]]:
+def read_documents(folder: Path) -> Iterator[tuple[str, int]]:
     """Yield the kind and the number of lines of each manifest."""
     for file in folder.rglob("*.yaml"):
         if file.name != "kustomization.yaml":
@@ -109,7 +110,7 @@ def _unready(tenant: Tenant, kind: str) -> Iterator[str]:
             yield f"{kind} {each['metadata']['name']}: {ready.get('reason')}: {ready.get('message')}"
 
 
-def _wait_until_ready(tenant: Tenant, kinds: Collection[str], timeout: float) -> list[tuple[float, int]]:
+def wait_until_ready(tenant: Tenant, kinds: Collection[str], timeout: float) -> list[tuple[float, int]]:
     """Wait until all resources are Ready, and return the time and the number of unready resources at each poll.
 
     Raises:
@@ -156,15 +157,14 @@ class _Run:
     output: str
 
 
-def _run(emulator: EmulatorProcess, environment: Mapping[str, str], exit_code: int, *options: str) -> _Run:
+def run_freehold(emulator: EmulatorProcess, environment: Mapping[str, str], exit_code: int, *options: str) -> _Run:
     """Run `freehold`. Raise RuntimeError if it ends with another exit code."""
     command = (str(BIN / "freehold"), *options, f"--allowed-hosts={emulator.host}:{emulator.port}")
-    first, started, before = emulator.sequence, time.monotonic(), os.times()
+    first, started, before = emulator.sequence, time.monotonic(), child_cpu_seconds()
     result = subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, check=False)
-    seconds, after = time.monotonic() - started, os.times()
+    seconds, cpu_seconds = time.monotonic() - started, child_cpu_seconds() - before
     if result.returncode != exit_code:
         raise RuntimeError(f"{options[0]} exited with {result.returncode} instead of {exit_code}:\n{result.stdout}")
-    cpu_seconds = after.children_user + after.children_system - before.children_user - before.children_system
     costs = {"statements and logins": emulator.sequence - first, "CPU seconds": cpu_seconds}
     return _Run(seconds, costs, result.stdout)
 
@@ -182,13 +182,12 @@ def _role_with_most_users(estate: Estate) -> tuple[str, int]:
     return role.upper(), count
 
 
-def _let_read(folder: Path, role: str, schema: str) -> None:
-    """Edit the RoleAccess of a role, so that it reads the tables of a schema. Raise LookupError if there is none."""
-    added = {
-        "databases": {"name": schema.partition(".")[0]},
-        "schemas": {"name": schema},
-        "objects": {"type": "TABLE", "name": f"{schema}.*"},
-    }
+def let_read(folder: Path, role: str, **added: Mapping[str, str]) -> str:
+    """Add an entry with the level Read to some fields of a role's RoleAccess, and return the edited manifest.
+
+    Raises:
+        LookupError: The role has no RoleAccess.
+    """
     reference = {"name": role.lower().replace("_", "-")}
     for file in folder.rglob("*.yaml"):
         texts = re.split(r"(?m)^(?=---$)", file.read_text())
@@ -198,7 +197,7 @@ def _let_read(folder: Path, role: str, schema: str) -> None:
                     manifest["spec"].setdefault(field, []).append({**entry, "level": "Read"})
                 texts[index] = yaml.safe_dump(manifest, explicit_start=True, sort_keys=False)
                 file.write_text("".join(texts))
-                return
+                return texts[index]
     raise LookupError(f"{folder} has no RoleAccess for role {role}")
 
 
@@ -215,15 +214,17 @@ def _without_cluster(emulator: EmulatorProcess, folder: Path) -> dict[str, str]:
 def _measure_plans(installation: Installation, namespace: str, estate: Estate, base: Path) -> dict[str, _Run]:
     """Return the run of each plan metric. Raise RuntimeError if a plan does not have the expected result."""
     edited, (role, users) = shutil.copytree(base, base.with_name("edited")), _role_with_most_users(estate)
-    _let_read(edited, role, next(each for each in estate.schemas if each.endswith(".scratch")).upper())
+    schema = next(each for each in estate.schemas if each.endswith(".scratch")).upper()
+    tables = {"type": "TABLE", "name": f"{schema}.*"}
+    let_read(edited, role, databases={"name": schema.partition(".")[0]}, schemas={"name": schema}, objects=tables)
     cluster, in_namespace = installation.control_plane.process_environment, f"--namespace={namespace}"
     emulator = installation.emulator
     one_change = ("plan", in_namespace, f"--kustomize={edited}", f"--base={base}")
     with progress.task(f"the plans, with an edit of role {role}, which has {users} users"):
-        unchanged = _run(emulator, cluster, 0, "plan", in_namespace, f"--kustomize={base}")
+        unchanged = run_freehold(emulator, cluster, 0, "plan", in_namespace, f"--kustomize={base}")
         changed = {
-            "plan_one_change_seconds": _run(emulator, cluster, 2, *one_change),
-            "plan_one_change_without_cluster_seconds": _run(
+            "plan_one_change_seconds": run_freehold(emulator, cluster, 2, *one_change),
+            "plan_one_change_without_cluster_seconds": run_freehold(
                 emulator, _without_cluster(emulator, installation.folder), 2, *one_change
             ),
         }
@@ -242,7 +243,7 @@ def _measure_restore(installation: Installation, tenant: Tenant) -> _Run:
     before = proven()
     tenant.kubectl("delete", f"--raw=/apis/{CLAIM.path.api_version}/{CLAIM.path.plural}")
     environment = installation.control_plane.process_environment
-    result = _run(installation.emulator, environment, 0, "claims", "restore", "--yes")
+    result = run_freehold(installation.emulator, environment, 0, "claims", "restore", "--yes")
     if differing := sorted(before ^ proven()):
         raise RuntimeError(f"{len(differing)} claims differ after the restore, such as {differing[:5]}")
     return result
@@ -265,7 +266,7 @@ def _measure_report(
     page = FOLDER / "latest" / "estate.html"
     page.parent.mkdir(exist_ok=True)
     with progress.task(f"the report {page}"):
-        result = _run(emulator, environment, 0, "report", f"--out={page}", *options)
+        result = run_freehold(emulator, environment, 0, "report", f"--out={page}", *options)
     metrics = {
         "report_seconds": result.seconds,
         "report_mib": page.stat().st_size / 2**20,
@@ -278,7 +279,7 @@ def _run_only_report(estate: Estate) -> None:
     with tempfile.TemporaryDirectory() as folder:
         emulator = EmulatorProcess(Path(folder), SEED)
         try:
-            _create_account(emulator, estate)
+            create_account(emulator, estate)
             emulator.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, user=USER)
             metrics, costs = _measure_report(emulator, _without_cluster(emulator, Path(folder)))
         finally:
@@ -317,7 +318,7 @@ def run(
         controllers = (installation.account, installation.start_replica())
         processes = {"account": controllers[0].pid, "schema": controllers[1].pid, "emulator": emulator.pid}
         processes["webhook"] = installation.start_webhook().process.pid
-        _create_account(emulator, estate)
+        create_account(emulator, estate)
         tenant = installation.create_tenant("bench")
         tenant.apply_provider(USER, rateLimit=None, resyncInterval=interval and f"{interval}s")
         tenant.wait_ready("ProviderConfig", "default")
@@ -325,9 +326,9 @@ def run(
         emulator.fault(".*", "delay", times=None, seconds=STATEMENT_SECONDS, user=USER)
 
         first, started = emulator.sequence, time.monotonic()
-        _import(installation, tenant.namespace, out)
+        import_account(installation, tenant.namespace, out)
         import_seconds, imported = time.monotonic() - started, emulator.sequence
-        documents = list(_documents(out))
+        documents = list(read_documents(out))
         kinds = Counter(kind for kind, _ in documents)
 
         before = _cpu_seconds(processes)
@@ -335,7 +336,7 @@ def run(
             started = time.monotonic()
             tenant.kubectl("apply", "--server-side", f"--kustomize={out}")
             apply_seconds = time.monotonic() - started
-            points = _wait_until_ready(tenant, kinds, timeout)
+            points = wait_until_ready(tenant, kinds, timeout)
         adopted, cpu_seconds = emulator.sequence, _cpu_seconds(processes) - before
         with progress.task("two resyncs"):
             resync = _measure_resync(tenant, controllers, len(documents))

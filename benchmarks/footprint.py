@@ -23,7 +23,7 @@ from benchmarks.harness.installation import USER, Installation, reconcile_count
 from benchmarks.harness.report import BenchmarkReport, Goal
 from benchmarks.harness.results import RecordOption
 from benchmarks.harness.timeline import Timeline
-from benchmarks.harness.usage import ProcessUsage
+from benchmarks.harness.usage import ProcessUsage, child_cpu_seconds
 from freehold.snowflake.kinds.registry import KINDS
 
 
@@ -42,13 +42,12 @@ def _measure_status(installation: Installation, resources: int) -> float:
     """Return the CPU seconds of `freehold status`. Raise RuntimeError if it counts too few resources."""
     command = [str(installation.programs / "freehold"), "status", "--all-namespaces", "--output=json"]
     environment = os.environ | installation.control_plane.environment
-    before = os.times()
+    before = child_cpu_seconds()
     result = subprocess.run(command, env=environment, stdout=subprocess.PIPE, check=False)
-    after = os.times()
     total = orjson.loads(result.stdout)["total"]
     if total["ready"] + total["failing"] < resources:
         raise RuntimeError(f"the command has not read all resources: {total}")
-    return after.children_user + after.children_system - before.children_user - before.children_system
+    return child_cpu_seconds() - before
 
 
 def run(*, resources: int = 10_000, starts: int = 5, record: RecordOption = False) -> None:

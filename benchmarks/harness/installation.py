@@ -86,11 +86,11 @@ class Installation:
         self._stack.callback(controller.kill)
         return controller
 
-    def start_webhook(self, programs: Path = BIN) -> WebhookProcess:
+    def start_webhook(self, programs: Path = BIN, *, options: Sequence[str] = ()) -> WebhookProcess:
         """Start the webhook from the folder `programs`, register it, and wait until it is ready."""
         site = WebhookDeployment(self.control_plane, "freehold", LocalCA(), self.folder, programs)
         site.mount(site.issue())
-        webhook = site.start_replica(self.allowed_hosts)
+        webhook = site.start_replica(self.allowed_hosts, *options)
         self._stack.callback(site.close)
         register_webhook(self.control_plane, webhook.url, site.authority.pair.certificate)
         asyncio.run(eventually(webhook.ready, "the webhook to be ready"))

@@ -7,6 +7,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 
+def child_cpu_seconds() -> float:
+    """Return the CPU time of the child processes that have ended."""
+    times = os.times()
+    return times.children_user + times.children_system
+
+
 def peak_mib(pid: int) -> float:
     """Return the highest resident memory of a process so far."""
     return int(Path(f"/proc/{pid}/status").read_text().partition("VmHWM:")[2].split()[0]) / 1024

@@ -1,0 +1,1 @@
+"""Freehold beside Permifrost and SnowDDL. `__main__.py` describes the comparison."""

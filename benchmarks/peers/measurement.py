@@ -1,0 +1,147 @@
+"""The runs of one peer and of Freehold in the same account."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from functools import partial
+
+from benchmarks import estate
+from benchmarks.harness.installation import USER, Installation, poll_until
+from benchmarks.harness.usage import ProcessUsage, child_cpu_seconds
+from benchmarks.peers.projects import PEER_USER, WAREHOUSE, Project
+from freehold_devstack.base import progress
+from freehold_devstack.snowflake.engine.journal import OK
+
+PRIVILEGED_ROLES = "--allowed-privileged-roles=SECURITYADMIN"
+"""The owner of SnowDDL's objects inherits this role."""
+
+_QUIET_SECONDS = 5
+"""The controllers count as idle after this time without a statement. It also refills their rate limit."""
+_ADOPTION_TIMEOUT_SECONDS = 400
+
+
+@dataclass(frozen=True)
+class Cost:
+    """The cost of one task. `statements` includes the logins."""
+
+    seconds: float
+    statements: int
+    cpu_seconds: float
+
+
+@dataclass(frozen=True)
+class Result:
+    """The costs of both tools by task, and the resident memory of Freehold's idle processes."""
+
+    peer: dict[str, Cost]
+    freehold: dict[str, Cost]
+    idle_mib: float
+
+
+class Comparison:
+    """Runs a peer, and then lets Freehold take over its account. `latency` is in seconds."""
+
+    def __init__(self, installation: Installation, project: Project, latency: float) -> None:
+        self._installation, self._project, self._latency = installation, project, latency
+        self._emulator, self._manifests = installation.emulator, installation.folder / "manifests"
+        self._controllers = (installation.account, installation.start_replica())
+        webhook = installation.start_webhook(options=[PRIVILEGED_ROLES])
+        self._pids = [webhook.process.pid, *(each.pid for each in self._controllers)]
+        self._tenant = installation.create_tenant("bench")
+
+    def run(self) -> Result:
+        """Measure all tasks. Raise RuntimeError if a tool does not have the expected effect."""
+        with progress.task(f"the runs of {self._project.peer}"):
+            peer = self._measure_peer()
+        with progress.task("the import and the adoption"):
+            self._adopt()
+        idle_mib = sum(ProcessUsage.read(each).mib for each in self._pids)
+        with progress.task("the runs of Freehold"), self._with_latency():
+            changes = self._measure_changes()
+            # Their resyncs would count as statements of the plan.
+            for each in self._controllers:
+                each.kill()
+            return Result(peer, {"plan": self._measure(self._plan), **changes}, idle_mib)
+
+    def _measure_peer(self) -> dict[str, Cost]:
+        project, database = self._project, self._project.databases[0]
+        project.create()
+        self._wait_until_idle()
+        with self._with_latency():
+            plan = self._measure(project.preview)
+            project.add_usage(database)
+            change = self._measure_grant(project.apply, database)
+        self._emulator.sql(f"REVOKE USAGE ON DATABASE {database} FROM ROLE {project.role}")
+        self._emulator.sql(f"DROP USER {PEER_USER}")
+        return {"plan": plan, "change": change, "change_all_files": change}
+
+    def _adopt(self) -> None:
+        tenant, first = self._tenant, self._emulator.sequence
+        # Only the import needs a warehouse, to search tables for data metric functions.
+        tenant.apply_provider(USER, warehouse=WAREHOUSE)
+        tenant.wait_ready("ProviderConfig", "default")
+        estate.import_account(self._installation, tenant.namespace, self._manifests, *self._project.import_options)
+        tenant.apply_provider(USER, rateLimit=None)
+        tenant.wait_ready("ProviderConfig", "default")
+        self._apply(f"--kustomize={self._manifests}")
+        kinds = {kind for kind, _ in estate.read_documents(self._manifests)}
+        estate.wait_until_ready(tenant, kinds, _ADOPTION_TIMEOUT_SECONDS)
+        self._emulator.assert_only_reads(since=first)
+
+    def _measure_changes(self) -> dict[str, Cost]:
+        edited, costs = self._installation.folder / "edited.yaml", {}
+        sources = {"change": f"--filename={edited}", "change_all_files": f"--kustomize={self._manifests}"}
+        for (task, source), database in zip(sources.items(), self._project.databases, strict=True):
+            edited.write_text(estate.let_read(self._manifests, self._project.role, databases={"name": database}))
+            self._wait_until_idle()
+            before = self._server_cpu_seconds()
+            cost = self._measure_grant(partial(self._apply, source), database)
+            costs[task] = replace(cost, cpu_seconds=cost.cpu_seconds + self._server_cpu_seconds() - before)
+        return costs
+
+    def _apply(self, source: str) -> None:
+        self._tenant.kubectl("apply", "--server-side", source)
+
+    def _plan(self) -> None:
+        environment = self._installation.control_plane.process_environment
+        options = (f"--namespace={self._tenant.namespace}", f"--kustomize={self._manifests}")
+        estate.run_freehold(self._emulator, environment, 0, "plan", *options)
+
+    def _measure(self, command: Callable[[], None]) -> Cost:
+        first, before, started = self._emulator.sequence, child_cpu_seconds(), time.monotonic()
+        command()
+        return Cost(time.monotonic() - started, self._emulator.sequence - first, child_cpu_seconds() - before)
+
+    def _measure_grant(self, command: Callable[[], None], database: str) -> Cost:
+        """Return the time until the last write has ended, with the statements and CPU time of the whole run."""
+        grant = f'^GRANT USAGE ON DATABASE "?{database}"? TO ROLE "?{self._project.role}'
+        # The journal has the time of day.
+        first, started = self._emulator.sequence, time.time()
+        cost = self._measure(command)
+        self._wait_until_idle()
+        sent = self._emulator.statements(since=first)
+        if not self._emulator.statements(grant, since=first, outcome=OK):
+            raise RuntimeError("\n".join((f"no successful statement matches {grant}:", *map(str, sent[-20:]))))
+        ended = max(each.end_time for each in sent if not each.is_read_only) / 1000
+        return replace(cost, seconds=ended - started, statements=self._emulator.sequence - first)
+
+    def _server_cpu_seconds(self) -> float:
+        return sum(ProcessUsage.read(each).cpu_seconds for each in self._pids)
+
+    def _wait_until_idle(self) -> None:
+        sequences = [-1]
+
+        def is_idle() -> bool:
+            sequences.append(self._emulator.sequence)
+            return sequences[-1] == sequences[-2]
+
+        poll_until(is_idle, "the last statement", _QUIET_SECONDS)
+
+    @contextmanager
+    def _with_latency(self) -> Iterator[None]:
+        self._emulator.fault(".*", "delay", times=None, seconds=self._latency)
+        yield
+        self._emulator.clear_faults()

@@ -24,7 +24,7 @@ from freehold_controllers.common.dependencies import holder_key
 from freehold_controllers.snowflake.dry_run.reconciler import MAX_WAITS, DryRun, Outcome, time_to_skip
 
 MAX_CONCURRENT_RESOURCES = 32
-"""A resource mostly sends one query at a time, so this also limits the load on the account."""
+"""A resource mostly sends one query at a time. This many are enough to use the default rate limit."""
 
 _MAX_RETRIES = 200
 """Number of times that a blocked resource is retried because others have made progress."""

@@ -23,7 +23,7 @@ from freehold_cli.manifests import apply_manifest
 from freehold_cli.plan import postgres
 from freehold_cli.plan.access.retained import RetainedAccess
 from freehold_cli.plan.access.section import plan_access
-from freehold_cli.plan.cluster import PlanApi
+from freehold_cli.plan.cluster import PlanApi, changed_fields
 from freehold_cli.plan.manifests import UNPREDICTABLE, overlay_secrets, plan_unread_kind
 from freehold_cli.plan.output import Plan, PlanAction, PlanEntry, Risk, Unknown
 from freehold_cli.plan.request import READING_CLUSTER, Manifests, PlanRequest
@@ -109,7 +109,7 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
 
 
 async def _read_early(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, deps: Dependencies) -> None:
-    """Log in for the first applied resource that may change, and send the queries that would otherwise go one by one.
+    """Log in for the first applied resource that is edited, and send the queries that would otherwise go one by one.
 
     The client keeps the results. Errors are left to the reconcile.
     """
@@ -118,6 +118,8 @@ async def _read_early(api: PlanApi, request: PlanRequest, snowflake: SnowflakeCl
             continue
         stored = await api.find(key)
         if stored is None or not is_applied(stored) or stored.spec.get("paused"):
+            continue
+        if not changed_fields(stored, Object(dict(manifest))):
             continue
         with suppress(ReconcileError, SnowflakeError, ConfigurationError):
             login = (await deps.connector.login(key, *deps.provider_of(stored))).acting_as(stored.spec.get("useRole"))

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+import asyncio
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from copy import deepcopy
@@ -21,6 +22,7 @@ from freehold.kube.conditions import is_applied, is_current
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.explanation import admit_change
 from freehold_cli.importers.reader import Progress
@@ -120,17 +122,9 @@ class SnowflakePlan:
         await self._read_all_ahead(key for key, each in self._stored.items() if each and key not in unchanged)
         roles = {role for key in self._stored for role in self._find_revoking_roles(key)}
         self._held = {key: self._deps.claim_index.held_by(_holder(each)) for key, each in self._stored.items() if each}
-        await self._apply(manifests, denied)
-        for each in filter(None, [await self._api.find(key) for key in removed]):
-            self._api.request_deletion(each)
-        self._unapplied.update((key, manifests[key]) for key in self._denied)
-        # The controllers go on with the stored version of a denied manifest.
-        admitted = [key for key, each in self._stored.items() if each or key not in self._denied]
-        await self._read_all_ahead(key for key in admitted if key not in unchanged)
-        # The logins and queries of most resources wait while the grants of others use the CPU.
-        await run_concurrently(
-            [partial(self._prefetch, unchanged.values()), partial(self._run_all, admitted, manifests)]
-        )
+        # The logins and queries of most resources wait while admission and reconciles use the CPU.
+        run_all = partial(self._run_all, manifests, removed, denied, unchanged)
+        await run_concurrently([partial(self._prefetch, unchanged.values()), run_all])
         await self._scheduler.run(self._find_referring(removed))
         await self._skip_hidden()
         # A role finds its undeclared grants only when all rules and objects are as they will stay.
@@ -156,6 +150,8 @@ class SnowflakePlan:
             known = set(self._denied)
             for resource in self._progress.each("Checking admission", pending):
                 await self._take_back_if_denied(resource, manifests, denied)
+                # Nothing else in this loop suspends, and the responses of Snowflake must be handled meanwhile.
+                await asyncio.sleep(0)
             # A manifest may have been admitted only because of one that was taken back later.
             taken_back = self._denied.keys() - known
             admitted = [each for each in applied if each.key not in self._denied]
@@ -201,7 +197,17 @@ class SnowflakePlan:
             return False
         return not changed_fields(stored, Object(dict(manifest)))
 
-    async def _run_all(self, keys: Sequence[Key], manifests: Manifests) -> None:
+    async def _run_all(
+        self, manifests: Manifests, removed: Collection[Key], denied: Collection[Key], unchanged: Collection[Key]
+    ) -> None:
+        """Apply the manifests, request the deletions, and reconcile all of these resources."""
+        await self._apply(manifests, denied)
+        for each in filter(None, [await self._api.find(key) for key in removed]):
+            self._api.request_deletion(each)
+        self._unapplied.update((key, manifests[key]) for key in self._denied)
+        # The controllers go on with the stored version of a denied manifest.
+        keys = [key for key, each in self._stored.items() if each or key not in self._denied]
+        await self._read_all_ahead(key for key in keys if key not in unchanged)
         self._progress.add(_PLANNING, len(keys))
         # A spec that has the new name of another object is only valid once that is renamed.
         await self._scheduler.start([key for key in keys if _is_renamed(self._stored[key], manifests.get(key))])
@@ -217,9 +223,16 @@ class SnowflakePlan:
                 if not self._run.snowflake.count:
                     self._is_visible[resource.key] = is_visible
 
+        # Each role has its own session. The resources that wait for one must not delay the login of the next.
+        by_role = defaultdict[str | None, list[Object]](list)
+        for each in resources:
+            by_role[each.spec.get("useRole")].append(each)
         # A user has one login at a time, so the roles that most resources wait for go first.
-        uses = Counter(each.spec.get("useRole") for each in resources)
-        await self._progress.map(_READING, read, sorted(resources, key=lambda each: -uses[each.spec.get("useRole")]))
+        groups = sorted(by_role.values(), key=len, reverse=True)
+        reads = [partial(self._progress.map, _READING, read, each) for each in groups]
+        roles = [each for each in resources if issubclass(KINDS[each.kind].spec, RoleSpec)]
+        read_grants = partial(self._progress.map, _READING, partial(assumed.read_grants_ahead, self._deps), roles)
+        await run_concurrently([read_grants, *reads])
 
     async def _read_all_ahead(self, keys: Iterable[Key]) -> None:
         await self._progress.map(_READING, self._read_ahead, [each for each in keys if each not in self._is_visible])

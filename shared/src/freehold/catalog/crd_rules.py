@@ -6,10 +6,11 @@ This needs no cluster, so it also covers a namespace that does not exist yet. Th
 
 from __future__ import annotations
 
+import json
 import operator
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
 
@@ -122,8 +123,7 @@ def _with_defaults(schema: Schema, value: Any) -> Any:
 
 def _changed_nodes(schema: Schema, value: Any, old: Any, path: str) -> Iterator[tuple[Schema, Any, Any, str]]:
     """Yield the schema, value, stored value and path of each node that differs from the stored object."""
-    # In Python, True equals 1.
-    if not schema or (old is not None and value == old and repr(value) == repr(old)):
+    if not schema or (old is not None and _is_same(value, old)):
         return
     yield schema, value, old, path
     if isinstance(value, dict):
@@ -137,6 +137,12 @@ def _changed_nodes(schema: Schema, value: Any, old: Any, path: str) -> Iterator[
         for index, each in enumerate(value):
             before = stored.get(_item_key(schema, each)) if stored else None
             yield from _changed_nodes(schema.get("items", {}), each, before, f"{path}[{index}]")
+
+
+def _is_same(value: object, old: object) -> bool:
+    # In Python, True equals 1. The API server sorts the fields, and a manifest need not.
+    dump = partial(json.dumps, sort_keys=True, default=repr)
+    return value == old and dump(value) == dump(old)
 
 
 def _join(path: str, name: str) -> str:

@@ -17,6 +17,7 @@ from freehold.claims.model import CLAIM
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT
+from freehold_cli.importers.reader import Progress
 from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES
 from freehold_cli.plan.output import PlanAction
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
@@ -122,6 +123,37 @@ async def test_parameters_are_read_only_for_a_resource_that_manages_one() -> Non
     sent.clear()
     await estate.whole_plan(specs, new_client)
     assert 'SHOW PARAMETERS IN SCHEMA "D"."PLAIN"' not in sent
+
+
+async def test_parameters_of_a_table_are_read_only_after_its_columns_differ() -> None:
+    columns = [{"name": "A", "type": "NUMBER", "comment": "ours"}]
+    specs: Specs = {
+        Key("Database", "n", "d"): {"name": "D"},
+        Key("Table", "n", "t"): {"name": "T", "databaseName": "D", "schemaName": "PUBLIC", "columns": columns},
+    }
+    await apply(estate := new_estate(), specs)
+    estate.queries.clear()
+    parameters = 'SHOW PARAMETERS IN TABLE "D"."PUBLIC"."T"'
+
+    assert not any(each.statements for each in await estate.plan(specs))
+    assert parameters not in estate.queries
+
+    estate.sql("ALTER TABLE D.PUBLIC.T ALTER COLUMN A COMMENT 'theirs'", "R")
+    assert [each.resource.name for each in await estate.plan(specs) if each.statements] == ["t"]
+    assert parameters in estate.queries
+
+
+async def test_reads_of_one_role_do_not_wait_for_those_of_another(monkeypatch: pytest.MonkeyPatch) -> None:
+    # With these limits, one resource stands for all that can be read or reconciled at a time.
+    monkeypatch.setattr(Progress.map, "__kwdefaults__", {"limit": 1})
+    monkeypatch.setattr("freehold_cli.plan.order.MAX_CONCURRENT_RESOURCES", 1)
+    specs: Specs = {
+        Key("Database", "n", "d"): {"name": "D"},
+        Key("User", "n", "u"): {"name": "U", "useRole": "R"},
+    }
+    await apply(estate := new_estate(), specs)
+    first, second, *_ = await send_times(estate, specs, PlanAction.NONE, 5)
+    assert second - first < 5
 
 
 def users(count: int) -> Specs:

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from datetime import datetime
 from typing import Any, Literal
 
@@ -37,6 +39,7 @@ from freehold_controllers.common.status import READY, SYNCED, is_healthy
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, as_holder
 from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
+from freehold_controllers.snowflake.managed.undeclared import RoleSearch
 
 _LEFT_TO_RECONCILE = (ValueError, ReconcileError, SnowflakeError, ConfigurationError)
 """The errors that a reconcile of the resource also meets, and reports."""
@@ -114,17 +117,19 @@ async def keep_token(deps: Dependencies, resource: Object) -> bool:
 
 
 def needed_depth(resource: Object) -> Depth:
-    """Return "shallow" for a resource in sync whose SHOW row has all that it manages. A difference is read deeply."""
+    """Return the least depth that shows all that a resource in sync manages. A difference is read deeply."""
     kind, tracked = KINDS[resource.kind], resource.status.get("trackedParameters") or ()
     if not is_healthy(resource):
         return "deep"
     with suppress(ValueError):
         spec = resource.parsed(kind.spec)
         in_use = {hashes.top_level_name(each) for each in (*hashes.field_hashes(kind, spec), *tracked)}
-        properties = (each.property for each in kind.fields if each.name in in_use)
-        is_in_row = all(each.source.startswith("show.") for each in properties)
+        sources = [each.property.source for each in kind.fields if each.name in in_use]
+        is_in_row = all(each.startswith("show.") for each in sources)
         if is_in_row and not compared_detail_queries(kind, spec, tracked):
             return "shallow"
+        if kind.show.parameters and not any(each.startswith("parameters") for each in sources):
+            return "details"
     return "deep"
 
 
@@ -156,6 +161,18 @@ async def read_ahead(run: DryRun, resource: Object, *, assumed: bool) -> bool:
             if isinstance(state, Observation):
                 await client.observe(depth)
     return is_visible
+
+
+async def read_grants_ahead(deps: Dependencies, role: Object) -> None:
+    """List the grants and the members of a role in sync, as its reconcile will. See `read_ahead`."""
+    if not is_healthy(role) or role.spec.get("paused"):
+        return
+    with suppress(*_LEFT_TO_RECONCILE):
+        kind = KINDS[role.kind]
+        managed = ManagedResource(await deps.apply_default_provider(role), kind, role.parsed(kind.spec))
+        for identity, _ in await _find_objects(deps, managed):
+            search = await RoleSearch.start(deps, managed, identity.parts)
+            await replace(search, not_before=-math.inf).list_grants()
 
 
 async def _find_objects(deps: Dependencies, managed: ManagedResource) -> list[tuple[Identity, Claim | None]]:

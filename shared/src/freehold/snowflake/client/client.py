@@ -291,7 +291,7 @@ class SnowflakeClient:
         """Read the state of one object, as of the start of this call or later.
 
         Args:
-            depth: "shallow" runs one SHOW. "deep" also reads the parameters and `details`.
+            depth: "shallow" runs one SHOW. "details" also reads `details`, and "deep" the parameters too.
             details: Names of the detail queries to run.
             not_before: Monotonic time. If set, a cached SHOW row that was read after this time is acceptable.
             max_age: Seconds. Replaces `not_before` with the time that long ago.
@@ -320,6 +320,8 @@ class SnowflakeClient:
         try:
             if source := kind.show.created_on:
                 observation = await self._with_created_on(settings, source, target, observation, tag)
+            if depth == "details":
+                return await self._with_details(settings, kind, target, observation, tag, details)
         except SnowflakeError as error:
             return _as_unreadable(observation, error)
         if depth == "shallow":
@@ -338,10 +340,14 @@ class SnowflakeClient:
         """Return a shallow observation as a deep one, without reading its row again. See `observe`."""
         if observation.unreadable:
             return observation
+        parameters: tuple[Row, ...] = ()
         try:
-            return await self._observe_details(settings, kind, target, observation, tag, details)
+            if kind.show.parameters:
+                parameters = await self._executor.read(settings, kind.build_show_parameters(target), tag)
+            detailed = await self._with_details(settings, kind, target, observation, tag, details)
         except SnowflakeError as error:
             return _as_unreadable(observation, error)
+        return replace(detailed, parameters=parse_parameters(parameters))
 
     async def observe_all(
         self,
@@ -457,7 +463,7 @@ class SnowflakeClient:
         created_on = source.read(replace(observation, details=details))
         return replace(observation, row={**observation.row, "created_on": created_on})
 
-    async def _observe_details(
+    async def _with_details(
         self,
         settings: ConnectionSettings,
         kind: Kind,
@@ -466,9 +472,6 @@ class SnowflakeClient:
         tag: QueryTag,
         details: Collection[str],
     ) -> Observation:
-        parameters: tuple[Row, ...] = ()
-        if kind.show.parameters:
-            parameters = await self._executor.read(settings, kind.build_show_parameters(target), tag)
         results, broken = dict[str, tuple[Row, ...]](), ""
         for name in sorted(details):
             try:
@@ -477,12 +480,7 @@ class SnowflakeClient:
                 if error.number not in kind.health.error_codes:
                     raise
                 broken = f"Snowflake error {error}"
-        return replace(
-            observation,
-            parameters=parse_parameters(parameters),
-            details=results,
-            broken=broken,
-        )
+        return replace(observation, details=results, broken=broken)
 
     async def _read_detail(
         self, settings: ConnectionSettings, kind: Kind, target: Target, name: str, tag: QueryTag

@@ -141,7 +141,8 @@ class Observation:
         return self.owner == role and self.owner_type in (None, "ROLE")
 
 
-Depth = Literal["shallow", "deep"]
+Depth = Literal["shallow", "details", "deep"]
+"""The SHOW row, that with the detail queries, or both with SHOW PARAMETERS. Only a plan uses the second."""
 
 
 FieldReader = Callable[[Observation], object]

@@ -509,11 +509,11 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
     if ctx.observed_deep and inputs.ownership is None and inputs.spec.management_policies.adoption_policy == "adopt":
         # An adoption needs a live row, so the details would be read again after a shared one.
         return await client.observe_or_absence("deep")
-    depth: Depth = "deep" if ctx.observed_deep else "shallow"
+    depth: Depth = "deep" if ctx.observed_deep else ctx.depth
     state = await client.observe_or_absence(depth, inputs.ownership, not_before=ctx.not_before)
     if not isinstance(state, Observation):
         return state
-    if depth == "shallow" and await _needs_deep(ctx, client, inputs, state):
+    if depth != "deep" and await _needs_deep(ctx, client, inputs, state):
         ctx.observed_deep = True
         return await client.observe_or_absence("deep", inputs.ownership)
     if state.cached and not isinstance(await _decide(inputs, state), InSync):
@@ -522,7 +522,9 @@ async def _observe(ctx: ReconcileContext, client: ExternalClient, inputs: Reconc
 
 
 async def _needs_deep(ctx: ReconcileContext, client: ExternalClient, inputs: ReconcileInput, row: Observation) -> bool:
-    """Return True if a shallow observation is not enough for the decision."""
+    """Return True if an observation that is not deep is not enough for the decision."""
+    if ctx.depth == "details":
+        return bool(inputs.changed) or not isinstance(await _decide(inputs, row), InSync)
     if inputs.changed and not is_row_edit(inputs, row):
         return True
     unobservable = ctx.writer.stored.unobservable_fields or ()

@@ -20,8 +20,17 @@ from freehold_devstack.build import conda
 from freehold_devstack.cluster.controlplane import ControlPlane
 from freehold_devstack.cluster.state import InstanceState
 from tests.harness.paths import ROOT
+from tests.harness.processes.control_plane import namespace
+
+__all__ = ["namespace"]
 
 pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def control_plane() -> Iterator[ControlPlane]:
+    with ControlPlane() as started:
+        yield started
 
 
 def apply(control_plane: ControlPlane, namespace: str, *manifests: dict[str, object]) -> None:

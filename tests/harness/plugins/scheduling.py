@@ -9,6 +9,9 @@ from xdist.workermanage import WorkerController
 
 CONTROLLERS = "tests/integration/controllers"
 
+PROPERTIES = "tests/reliability/properties"
+"""One group, because each worker would otherwise build the schemas and the prerequisites of all kinds."""
+
 SECOND_HALF = ("ownership", "providers")
 """Subfolders of `CONTROLLERS` that form a group with its own control plane, because the folder takes too long for one
 worker. The split is fixed, so that a failure that depends on earlier tests can be repeated."""
@@ -28,12 +31,14 @@ SLOW_GROUPS = (
     "tests/integration/chart",
     "tests/integration/runtime",
     "tests/integration/recovery",
+    PROPERTIES,
     "tests/integration",
+    "tests/reliability/sql_round_trips",
     "tests/devstack/cluster",
     "tests/reliability/model/test_model.py",
     "tests/devstack/snowflake/sql/test_statements.py",
-    "tests/reliability/properties",
     "tests/reliability/model",
+    "tests/unit/cli/plan/test_work.py",
     "tests/unit/controllers/snowflake/managed/rename",
     "tests/unit/controllers/postgres/scenarios",
 )
@@ -45,6 +50,8 @@ def group_of(nodeid: str) -> str:
     file = PurePosixPath(nodeid.partition("::")[0])
     if str(file.parent) == "tests/e2e" and file.stem.removeprefix("test_") in SHARED_CLUSTER:
         return "tests/e2e, shared cluster"
+    if file.is_relative_to(PROPERTIES):
+        return PROPERTIES
     if file.is_relative_to(CONTROLLERS):
         return f"{CONTROLLERS}, second half" if file.parent.name in SECOND_HALF else CONTROLLERS
     if file.is_relative_to("tests/integration") or file.is_relative_to("tests/devstack/cluster"):

@@ -29,17 +29,28 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
     The certificate mode is selfManaged, so its Secret exists too.
 
     Args:
-        kinds: Install only the CRDs of these kinds, such as "Claim". Each costs the API server about 0.1 CPU seconds.
+        kinds: Install only the CRDs of these kinds, such as "Claim". Each costs the API server about 0.2 CPU seconds.
     """
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     disabled = KINDS.keys() - set(kinds or KINDS)
     selection = f"disabledKinds={{{','.join(disabled)}}}" if disabled else "crds.enabled=true"
-    for each in _render(control_plane, selection, "crds"):
-        if kinds is None or each["spec"]["names"]["kind"] in kinds:
+    for each in _render(control_plane, selection, "crds", "rbac", "policies", "flowcontrol", "certificates"):
+        if each["kind"] != "CustomResourceDefinition":
             control_plane.api.create(each)
-    for each in _render(control_plane, "crds.enabled=false", "rbac", "policies", "flowcontrol", "certificates"):
-        control_plane.api.create(each)
+        elif kinds is None or each["spec"]["names"]["kind"] in kinds:
+            for version in each["spec"]["versions"]:
+                _remove_descriptions(version["schema"]["openAPIV3Schema"])
+            control_plane.api.create(each)
     control_plane.wait_for_crds()
+
+
+def _remove_descriptions(schema: dict[str, Any]) -> None:
+    """Descriptions affect no validation, but the API server and each `kubectl apply` process them."""
+    schema.pop("description", None)
+    for each in schema.get("properties", {}).values():
+        _remove_descriptions(each)
+    if "items" in schema:
+        _remove_descriptions(schema["items"])
 
 
 def set_combined(control_plane: ControlPlane, *, combined: bool) -> None:

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from freehold_devstack.base.processes import wait_until
+from freehold_devstack.base.processes import GO_RUNTIME_ENV, wait_until
 from freehold_devstack.cluster.api import ApiClient
 from freehold_devstack.cluster.controlplane import ControlPlane, prebuilt_binaries
 from freehold_devstack.pki import LocalCA
@@ -37,7 +37,7 @@ USER_CA = LocalCA()
 
 def helm(*arguments: str, check: bool = True) -> subprocess.CompletedProcess[str]:
     """Run helm without the user's kubeconfig and Helm variables. With `check`, it must succeed."""
-    environment = {name: value for name, value in os.environ.items() if not name.startswith("HELM_")}
+    environment = GO_RUNTIME_ENV | {name: value for name, value in os.environ.items() if not name.startswith("HELM_")}
     command = (prebuilt_binaries().path("helm"), *arguments)
     result = subprocess.run(
         command, capture_output=True, text=True, env=environment | {"KUBECONFIG": os.devnull}, check=False

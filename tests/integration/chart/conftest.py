@@ -34,7 +34,7 @@ def install(control_plane: ControlPlane, *values: str) -> Release:
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
     installed = Release(control_plane, values=(WITHOUT_CRDS, *values))
     installed.install(WITH_CRDS)
-    for each in of_kind(render_manifests(WITH_CRDS, ALL_KINDS), "CustomResourceDefinition"):
+    for each in of_kind(render_manifests(WITH_CRDS, ALL_KINDS, "enabledKinds={Database}"), "CustomResourceDefinition"):
         if each["spec"]["names"]["kind"] in CUSTOM_KINDS:
             control_plane.api.create(each)
     control_plane.wait_for_crds()

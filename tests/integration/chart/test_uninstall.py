@@ -47,7 +47,7 @@ def test_uninstall_removes_strict_admission(release: Release) -> None:
 
 
 def test_other_release_adopts_crds_with_take_ownership(release: Release) -> None:
-    values = f"--set={REGISTRY},certificates.mode=selfManaged"
+    values = f"--set={REGISTRY},certificates.mode=selfManaged,enabledKinds={{Database}}"
     other = ("install", "other", str(CHART), values, "--dry-run=server", "--disable-openapi-validation")
     release.uninstall()
     try:

@@ -6,8 +6,10 @@ from collections.abc import Iterator
 
 import pytest
 
+from freehold.catalog.registry import DECLARED_KINDS
 from freehold_devstack.cluster.controlplane import ControlPlane
-from tests.harness.processes.chart import install_without_pods
+from tests.harness.plugins.scheduling import SECOND_HALF
+from tests.harness.processes.chart import install_without_pods, select_kinds
 from tests.harness.processes.controllers import ControllerProcess, run_controllers
 from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.tenants.fixtures import empty_tenant, emulator, name, other_tenant, tenant
@@ -15,17 +17,39 @@ from tests.harness.tenants.seed import PLATFORM_NAMESPACE, TOKEN_ISSUER, WORKLOA
 
 __all__ = ["empty_tenant", "emulator", "name", "other_tenant", "tenant"]
 
+SECOND_HALF_KINDS = (
+    *("AccountRole", "AccountRoleAssignment", "Database", "DatabaseRole", "DatabaseRoleAssignment", "DynamicTable"),
+    *("FieldExport", "GrantPrivilegesToAccountRole", "RoleAccess", "SQLStatement", "Schema", "Sequence", "Table"),
+    *("Tag", "TagAssociation", "Task", "User", "View", "Warehouse"),
+)
+"""The kinds that the tests in the folders of `SECOND_HALF` can use. The other tests have all kinds."""
+
+
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """Provide `enabled_kinds`. When it changes, pytest restarts the control plane and the controllers."""
+    kinds = SECOND_HALF_KINDS if metafunc.definition.path.parent.name in SECOND_HALF else tuple(DECLARED_KINDS)
+    metafunc.parametrize("enabled_kinds", [pytest.param(kinds, id=pytest.HIDDEN_PARAM)], indirect=True)
+
 
 @pytest.fixture(scope="package")
-def control_plane() -> Iterator[ControlPlane]:
+def enabled_kinds(request: pytest.FixtureRequest) -> tuple[str, ...]:
+    return tuple(request.param)
+
+
+@pytest.fixture(scope="package")
+def control_plane(enabled_kinds: tuple[str, ...]) -> Iterator[ControlPlane]:
+    installed, _ = select_kinds(*enabled_kinds)
     with ControlPlane() as started:
-        install_without_pods(started)
+        install_without_pods(started, installed)
         yield started
 
 
 @pytest.fixture(scope="package", autouse=True)
 def controllers(
-    control_plane: ControlPlane, emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory
+    enabled_kinds: tuple[str, ...],
+    control_plane: ControlPlane,
+    emulator: EmulatorProcess,
+    tmp_path_factory: pytest.TempPathFactory,
 ) -> Iterator[dict[str, ControllerProcess]]:
     """Run the controllers and return them by domain."""
     folder = tmp_path_factory.mktemp("controllers")
@@ -34,7 +58,9 @@ def controllers(
     token.write_text(TOKEN_ISSUER.token(sub=WORKLOAD_IDENTITY["subject"], aud="snowflakecomputing.com", exp=2**32))
     # The install guide uses the namespace `data`.
     workload = (f"--workload-identity-token={token}", f"--workload-identity-namespaces={WORKLOAD_NAMESPACE},data")
+    _, disabled = select_kinds(*enabled_kinds)
     options = (
+        disabled,
         f"--allowed-hosts={hosts}",
         "--resync-interval=2",
         "--field-exports",

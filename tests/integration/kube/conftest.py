@@ -2,12 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 
 import pytest
 
 from freehold.kube.client import KubeClient
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.control_plane import namespace, run_with_crds
+
+__all__ = ["namespace"]
+
+
+@pytest.fixture(scope="package")
+def control_plane() -> Iterator[ControlPlane]:
+    with run_with_crds("*.yaml") as started:
+        yield started
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""Real PostgreSQL servers that tests share. Each test uses its own databases and roles."""
+"""Real servers that tests share. Each test uses its own namespace, databases and roles."""
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -6,7 +6,17 @@ from functools import cache
 
 import pytest
 
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.processes.control_plane import namespace, run_with_crds
 from tests.harness.processes.postgres import MAJOR_VERSIONS, NEWEST, PostgresServer, run_postgres
+
+__all__ = ["namespace"]
+
+
+@pytest.fixture(scope="package")
+def control_plane() -> Iterator[ControlPlane]:
+    with run_with_crds("postgres.*.yaml") as started:
+        yield started
 
 
 @pytest.fixture(scope="session")

@@ -22,6 +22,7 @@ from tests.harness.processes.emulator import EmulatorProcess
 from tests.harness.processes.webhook import WebhookDeployment
 from tests.harness.tenants.tenant import Tenant
 from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
+from tests.integration.telemetry.leaks import DISABLED, INSTALLED
 from tests.integration.telemetry.servers import RejectingProxy, TokenEndpoint, TraceCollector, serving
 
 SEED = {
@@ -49,7 +50,7 @@ SEED = {
 @pytest.fixture(scope="package")
 def control_plane() -> Iterator[ControlPlane]:
     with ControlPlane() as started:
-        install_without_pods(started)
+        install_without_pods(started, INSTALLED)
         yield started
 
 
@@ -81,6 +82,7 @@ def env(
         ExitStack() as stack,
     ):
         options = (
+            DISABLED,
             f"--allowed-hosts={emulator.host}:{emulator.port},127.0.0.1",
             f"--workload-identity-namespaces={namespace}",
             "--log-level=debug",

@@ -13,6 +13,8 @@ from freehold.catalog.registry import RESOURCES
 from freehold.claims.model import CLAIM
 from freehold.kube.objects import LEASES
 from freehold.kube.transport import build_url
+from freehold.snowflake.kinds.registry import KINDS
+from tests.harness.processes.chart import select_kinds
 from tests.integration.telemetry.environment import TelemetryEnvironment
 
 
@@ -39,6 +41,12 @@ def secret_reference_paths(model: type[Model], prefix: str = "") -> Iterator[str
             yield from secret_reference_paths(inner, f"{name}.")
 
 
+INSTALLED, DISABLED = select_kinds(
+    *("Database", "FunctionSQL", "MaskingPolicy", "SQLStatement", "Schema", "Sequence", "User", "Warehouse"),
+    *(name for name, kind in KINDS.items() if any(secret_reference_paths(kind.spec))),
+)
+
+
 def collect_outputs(env: TelemetryEnvironment) -> Iterator[tuple[str, bytes]]:
     """Yield (destination, content) for all output of the processes."""
     tenant = env.tenant
@@ -49,7 +57,7 @@ def collect_outputs(env: TelemetryEnvironment) -> Iterator[tuple[str, bytes]]:
     api = tenant.control_plane.api
     yield "events", api.request("GET", "/apis/events.k8s.io/v1/events").data
     yield "leases", api.request("GET", build_url(LEASES, None)).data
-    for resource in RESOURCES:
+    for resource in (each for each in RESOURCES if each.kind in INSTALLED):
         listed = api.items(build_url(resource.path, None))
         for each in () if resource is CLAIM else listed:
             # The spec is written by the user, not by Freehold.

@@ -7,13 +7,9 @@ from __future__ import annotations
 
 import copy
 import json
-import os
 import re
-import subprocess
-import sys
 from collections.abc import Mapping
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -25,11 +21,10 @@ from freehold.snowflake.model.property import Property, spec_fields
 from freehold_cli.plan.command import EXIT_CHANGES
 from freehold_controllers.runtime.settings import ManagerSettings
 from freehold_devstack.base.processes import wait_until
+from tests.harness.processes.fork_server import run_cli
 from tests.harness.tenants.tenant import API, DEADLINE
 from tests.integration.telemetry.environment import PASSWORD, TelemetryEnvironment
 from tests.integration.telemetry.leaks import assert_no_leaks, canary, collect_outputs, secret_reference_paths
-
-BIN = Path(sys.executable).parent
 
 
 @dataclass(frozen=True)
@@ -178,20 +173,10 @@ def plans(env: TelemetryEnvironment, tmp_path_factory: pytest.TempPathFactory) -
         manifests.append(manifest(env, kind, name, name.upper(), **plant(env, kind, input_, name, planted[name])))
     file.write_text("\n---\n".join(manifests))
     hosts = f"--allowed-hosts={tenant.emulator.host}:{tenant.emulator.port}"
-    environment = {**os.environ, "KUBECONFIG": str(tenant.control_plane.kubeconfig)}
-    runs = [
-        subprocess.run(
-            [BIN / "freehold", "plan", option, "-f", file],
-            env=environment,
-            check=False,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-        )
-        for option in ("--offline", hosts)
-    ]
+    environment = {"KUBECONFIG": str(tenant.control_plane.kubeconfig)}
+    runs = [run_cli("plan", option, "-f", file, env=environment) for option in ("--offline", hosts)]
     assert [each.returncode for each in runs] == [0, EXIT_CHANGES], runs
-    return Plans([each.stdout for each in runs], planted)
+    return Plans([each.stdout + each.stderr for each in runs], planted)
 
 
 def plant(env: TelemetryEnvironment, kind: Kind, input_: SecretInput, name: str, value: str) -> dict[str, Any]:
@@ -257,7 +242,7 @@ def test_new_value_is_sent_before_the_next_resync_in_one_statement(
     # Avoid keywords in the name, because the emulator redacts text that follows one.
     tenant, secret, name = env.tenant, canary(), f"rotated-{INPUTS.index((kind, input_))}"
     spec = plant(env, kind, input_, name, canary())
-    kubectl_apply(env, manifest(env, kind, name, name.upper(), **spec))
+    tenant.apply(kind.name, name, spec={"name": name.upper(), **spec})
     tenant.wait_ready(kind.name, name)
     before = tenant.emulator.sequence
     plant(env, kind, input_, name, secret)
@@ -280,7 +265,7 @@ def test_new_value_is_sent_before_the_next_resync_in_one_statement(
     tenant.wait_ready(kind.name, name)
     # Changing the Secret's labels must not resend its value.
     tenant.patch("secret", name, metadata={"labels": {"team": "data"}})
-    kubectl_apply(env, manifest(env, kind, name, name.upper(), comment="after", **spec))
+    tenant.patch(kind.name, name, spec={"comment": "after"})
     wait_until(lambda: len(changes()) > 1, DEADLINE, "the comment to be sent", tenant.describe)
     assert sum(f"{input_.metadata.sql} =" in each for each in changes()) == 1
     assert_no_leaks(dict(collect_outputs(env)), {secret: f"{kind.name}'s {input_.name}"})

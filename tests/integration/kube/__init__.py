@@ -1,0 +1,1 @@
+"""The Kubernetes client and the CRDs on a real API server."""

@@ -18,6 +18,12 @@ EXACT_OBJECTS = {
 }
 """The object that each target names exactly."""
 
+TARGETS = [
+    *("table", "all in database", "all and future"),
+    *(pytest.param(each, marks=pytest.mark.exhaustive) for each in ("all in schema", "future")),
+]
+"""The keys of `EXACT_OBJECTS`. The target "all and future" combines the two exhaustive ones."""
+
 REMOVE_GRANTS = Step("remove_grants", {"files": set(GRANTS), "then": SETTLE})
 
 
@@ -35,14 +41,14 @@ def neighbor(change: str) -> Step:
 
 
 @pytest.mark.parametrize("change", ["renames", "swaps", "clones and swaps"])
-@pytest.mark.parametrize("target", EXACT_OBJECTS)
+@pytest.mark.parametrize("target", TARGETS)
 def test_exactly_named_object_keeps_its_grants_until_the_rule_is_removed(target: str, change: str) -> None:
     play([begin(target), others(EXACT_OBJECTS[target], change)])
 
 
 @pytest.mark.parametrize("whole", [True, False], ids=["resource", "privilege"])
 @pytest.mark.parametrize("change", ["swaps", "drops"])
-@pytest.mark.parametrize("target", EXACT_OBJECTS)
+@pytest.mark.parametrize("target", TARGETS)
 def test_removed_access_does_not_return_with_its_object(target: str, change: str, whole: bool) -> None:
     arguments = {"change": (EXACT_OBJECTS[target], change), "between": IDLE, "whole": whole, "then": SETTLE}
     play([begin(target), Step("others_around_removal", arguments)])

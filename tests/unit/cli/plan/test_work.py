@@ -236,7 +236,9 @@ async def send_times(estate: Estate, specs: Specs, expected: PlanAction, latency
     return times
 
 
-@pytest.mark.parametrize("action", [PlanAction.CREATE, PlanAction.ADOPT, PlanAction.NONE])
+@pytest.mark.parametrize(
+    "action", [PlanAction.CREATE, pytest.param(PlanAction.ADOPT, marks=pytest.mark.exhaustive), PlanAction.NONE]
+)
 async def test_reads_do_not_wait_for_the_order_of_foreign_keys(action: PlanAction) -> None:
     estate, specs, latency = new_estate(), tables_with_foreign_keys(), 5.0
     if action is not PlanAction.CREATE:

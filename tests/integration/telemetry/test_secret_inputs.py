@@ -244,7 +244,11 @@ def test_new_value_is_sent_before_the_next_resync_in_one_statement(
     spec = plant(env, kind, input_, name, canary())
     tenant.apply(kind.name, name, spec={"name": name.upper(), **spec})
     tenant.wait_ready(kind.name, name)
-    before = tenant.emulator.sequence
+
+    def applied_hash() -> object:
+        return (tenant.get(kind.name, name) or {})["status"].get("lastAppliedSpecHash")
+
+    before, old_hash = tenant.emulator.sequence, applied_hash()
     plant(env, kind, input_, name, secret)
     if input_.name in kind.write_only:
         # Snowflake accepts the value only in CREATE.
@@ -262,6 +266,10 @@ def test_new_value_is_sent_before_the_next_resync_in_one_statement(
     wait_until(lambda: bool(changes()), DEADLINE, "the new value to be sent", tenant.describe)
     (change,) = tenant.emulator.statements(f"^ALTER {kind.object_type}", since=before)
     assert f"{input_.metadata.sql} =" in change.text
+    # An edit that conflicts with this status update would make the controller send the value again.
+    wait_until(
+        lambda: applied_hash() not in (None, old_hash), DEADLINE, "the new value to be recorded", tenant.describe
+    )
     tenant.wait_ready(kind.name, name)
     # Changing the Secret's labels must not resend its value.
     tenant.patch("secret", name, metadata={"labels": {"team": "data"}})

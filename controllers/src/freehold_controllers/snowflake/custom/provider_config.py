@@ -283,6 +283,7 @@ class ProviderConfigReconciler:
         await self._write_status(
             config,
             updates,
+            trace="",
             privileged_roles=roles,
             installation=await self._installation(config),
             platform=config.namespace in deps.platform_namespaces or None,

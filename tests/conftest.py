@@ -5,11 +5,14 @@ from __future__ import annotations
 import gc
 import os
 from collections.abc import Generator
+from functools import cache
 from pathlib import Path
 from typing import NoReturn
 
 import hypothesis
 import pytest
+import typer.main
+import typer.testing
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 from xdist.remote import Producer
@@ -26,6 +29,9 @@ hypothesis.settings.load_profile("freehold")
 # Hypothesis also draws the literals of all imported modules, and has no setting for that. A seed would then give other
 # examples after any edit, or with another selection of tests, and a failure in CI could not be repeated.
 pytest.MonkeyPatch().setattr(providers, "_get_local_constants", Constants)
+
+# CliRunner would build all commands for each invocation, which takes longer than most commands.
+pytest.MonkeyPatch().setattr(typer.testing, "_get_command", cache(typer.main.get_command))
 
 # With the default of 700 allocations, garbage collection takes a tenth of the CPU time.
 gc.set_threshold(50_000)

@@ -34,7 +34,7 @@ def write_archive(path: Path, reference: str, layer: bytes = LAYER) -> None:
 @pytest.fixture
 def registry(tmp_path: Path) -> Iterator[str]:
     with create_server(tmp_path, "127.0.0.1", 0) as running:
-        threading.Thread(target=running.serve_forever, daemon=True).start()
+        threading.Thread(target=running.serve_forever, args=(0.01,), daemon=True).start()
         yield f"http://127.0.0.1:{running.server_port}/v2"
         running.shutdown()
 

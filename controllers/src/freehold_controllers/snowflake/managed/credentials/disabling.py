@@ -14,7 +14,7 @@ from freehold.snowflake.tenancy.request import AccessRequest
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.snowflake.managed import prepare
 from freehold_controllers.snowflake.managed.context import ManagedResource
-from freehold_controllers.snowflake.managed.credentials.handler import remove_rotated
+from freehold_controllers.snowflake.managed.credentials.handler import check_user, remove_rotated
 from freehold_controllers.snowflake.managed.handlers.held_object import send_disabling
 from freehold_controllers.snowflake.managed.handlers.interface import ReconcileContext
 from freehold_controllers.snowflake.managed.handlers.removal import client_for_claim
@@ -41,6 +41,8 @@ async def _disable(ctx: ReconcileContext, managed: ManagedResource, claim: Claim
     request = AccessRequest(kind, managed.key.namespace, (claim.spec.identity.identity.name,), spec.use_role)
     await prepare.check_permission(deps, managed.key, spec, request)
     client = await client_for_claim(deps, managed, claim.spec)
+    if kind.credential:
+        check_user(deps, managed, client, claim.spec)
     observed = await client.observe_ignoring_parent()
     if not isinstance(observed, Observation) or not observed.has_created_on:
         return

@@ -113,6 +113,20 @@ async def _find_under_renamed_user(client: ExternalClient, claim: ClaimSpec) -> 
     return [client.kind.target_for(renamed.name)]
 
 
+def check_user(deps: Dependencies, managed: ManagedResource, client: ExternalClient, claim: ClaimSpec) -> None:
+    """Refuse a tenant's login as the user of another namespace's ProviderConfig, whatever the lists allow."""
+    namespace, identity = managed.key.namespace, claim.identity.identity
+    if managed.provider[0] == namespace:
+        return
+    configs = deps.reflectors[PROVIDER_CONFIG.kind].store.values()
+    logins = account_logins((each for each in configs if each.namespace != namespace), identity.account)
+    users = {each.user for each in (client.login, *logins)}
+    for each in identity.named_objects:
+        if each.namespace_class == "USER" and each.own_name in users:
+            message = f"{client.target} is not allowed, because a ProviderConfig logs in as user"
+            raise ReconcileError(Reason.OBJECT_NOT_ALLOWED, f"{message} {quote(each.own_name)}. Use another user.")
+
+
 class HeldCredential(HeldObject):
     """Creates or rotates the credential of one claim, and keeps its value in the Secret."""
 
@@ -130,21 +144,8 @@ class HeldCredential(HeldObject):
         self._value = str(rows[0].get(self._credential.column) or "") if rows else ""
 
     async def apply(self) -> ObjectResult | None:
-        self._check_user()
+        check_user(self.ctx.deps, self.managed, self.client, self.handle.spec)
         return await super().apply()
-
-    def _check_user(self) -> None:
-        """Refuse a tenant's login as the user of another namespace's ProviderConfig, whatever the lists allow."""
-        namespace, identity = self.managed.key.namespace, self.handle.spec.identity.identity
-        if self.managed.provider[0] == namespace:
-            return
-        configs = self.ctx.deps.reflectors[PROVIDER_CONFIG.kind].store.values()
-        logins = account_logins((each for each in configs if each.namespace != namespace), identity.account)
-        users = {each.user for each in (self.client.login, *logins)}
-        for each in identity.named_objects:
-            if each.namespace_class == "USER" and each.own_name in users:
-                message = f"{self.client.target} is not allowed, because a ProviderConfig logs in as user"
-                raise ReconcileError(Reason.OBJECT_NOT_ALLOWED, f"{message} {quote(each.own_name)}. Use another user.")
 
     async def before_decision(self, inputs: ReconcileInput, state: ObservedState | None) -> ObservedState | None:
         """Replace or rotate an owned credential if needed. A change that is blocked does not delay this."""

@@ -445,3 +445,16 @@ async def test_tenant_needs_full_control_of_the_user(
     sent = await rig.reconcile(KEY)
     assert problem in rig.sync_error(KEY)
     assert bool(sent) != bool(problem)
+
+
+async def test_missing_reference_does_not_let_a_tenant_disable_the_token_of_a_provider_config() -> None:
+    account = SharedAccount()
+    account.allow(**ALLOW_EVERYTHING)
+    await account.create(sales("User"), {"name": "APP", "type": "SERVICE"})
+    account.sql("GRANT ROLE SALES_READER TO USER APP")
+    spec = {"name": "T", "userName": "APP", "secretName": "login"}
+    key = await account.create(sales(KEY.kind), {**spec, "roleRestriction": "SALES_READER"})
+    account.put_provider("finance", "default", {"user": "APP"})
+    account.put(key, {**spec, "roleRestrictionRef": {"name": "gone"}, "disabled": True})
+    assert await account.reconcile(key) == []
+    assert "a ProviderConfig logs in as" in account.sync_error(key)

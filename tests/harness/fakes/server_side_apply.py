@@ -24,8 +24,8 @@ class ServerSideApplyApi(CrashingKube):
         stored, manager = self._find(path, namespace, name), options["field_manager"]
         owned = {each["manager"]: each["fieldsV1"]["f:data"] for each in stored["metadata"].get("managedFields", ())}
         kept = {key: value for key, value in stored.get("data", {}).items() if f"f:{key}" not in owned.get(manager, ())}
-        owned[manager] = {f"f:{key}": {} for key in body["data"]}
+        owned[manager] = {f"f:{key}": {} for key in body.get("data", {})}
         fields = [{"manager": owner, "fieldsV1": {"f:data": keys}} for owner, keys in owned.items() if keys]
-        annotations = {**stored["metadata"].get("annotations", {}), **body["metadata"]["annotations"]}
+        annotations = {**stored["metadata"].get("annotations", {}), **body["metadata"].get("annotations", {})}
         metadata = {**stored["metadata"], "managedFields": fields, "annotations": annotations}
-        return self._store(path, {**stored, "metadata": metadata, "data": kept | body["data"]})
+        return self._store(path, {**stored, "metadata": metadata, "data": kept | body.get("data", {})})

@@ -11,6 +11,7 @@ import hashlib
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -201,6 +202,8 @@ class _ExportTarget:
     async def _prepare(self, obj: Object | None) -> Object:
         if self._deps.read_only:
             raise ReconcileError(Reason.READ_ONLY, f"ReadOnly mode: key {self._to.key} of {self} would be written")
+        if obj:
+            self._check_empty_maps(obj)
         await self._ctx.status.write_fields(target=_format_target(self._to))
         return obj or await self._create()
 
@@ -249,8 +252,11 @@ class _ExportTarget:
 
     async def _apply(self, obj: Object, data: Mapping[str, str], annotations: Mapping[str, str]) -> Object:
         # The uid prevents the apply from recreating an object that was deleted since the read.
-        metadata = {"name": obj.name, "namespace": obj.namespace, "uid": obj.uid, "annotations": annotations}
-        body = {"apiVersion": self._path.api_version, "kind": self._path.kind, "metadata": metadata, "data": data}
+        metadata: dict[str, Any] = {"name": obj.name, "namespace": obj.namespace, "uid": obj.uid}
+        body: dict[str, Any] = {"apiVersion": self._path.api_version, "kind": self._path.kind, "metadata": metadata}
+        # An empty map would stay owned by this manager, and block later exports.
+        if data:
+            body["data"], metadata["annotations"] = data, annotations
         return await self._kube.apply(
             self._path, obj.name, obj.namespace, body, field_manager=self._manager, force=False
         )
@@ -265,6 +271,24 @@ class _ExportTarget:
             "Remove the key, or export to another key."
         )
         raise ReconcileError(Reason.CONFLICT_DETECTED, message)
+
+    def _check_empty_maps(self, obj: Object) -> None:
+        """Raise if a manager owns a map that has no entries. The API server refuses to add the first one."""
+        for entry in obj.metadata.get("managedFields", ()):
+            if entry.get("operation") != "Apply":
+                continue
+            fields = entry.get("fieldsV1", {})
+            if fields.get("f:data") == {} and not _data(obj):
+                name = "data"
+            elif fields.get("f:metadata", {}).get("f:annotations") == {} and not obj.annotations:
+                name = "metadata.annotations"
+            else:
+                continue
+            message = (
+                f"{entry.get('manager')} has applied an empty {name} to {self}, so no entry can be added. "
+                "Remove the empty field from that manifest, and apply it again."
+            )
+            raise ReconcileError(Reason.CONFLICT_DETECTED, message, retryable=True)
 
     def _covers_key(self, entry: Mapping[str, Mapping[str, Mapping[str, object]]]) -> bool:
         return f"f:{self._to.key}" in entry.get("fieldsV1", {}).get("f:data", {})

@@ -4,11 +4,17 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from typing import Any
+from unittest.mock import AsyncMock, Mock
+
+import pytest
 
 from freehold.catalog.registry import CUSTOM_KINDS
-from freehold.kube.objects import Key
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.custom.field_export import ExportTarget
+from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.runtime.worker import RetryableError
-from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
+from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler, _ExportTarget
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.sample_manifests import load_sample
@@ -30,3 +36,27 @@ async def test_successor_waits_until_the_deleted_export_has_removed_its_key() ->
     await reconcile("old")
     rig.kube.objects[path.plural, "n", "old"]["metadata"]["deletionTimestamp"] = rig.kube.clock.isoformat()
     assert [await reconcile(each) for each in ("new", "old", "new")] == [["old"], [], ["new"]]
+
+
+def target_with(manager: str, fields: dict[str, Any]) -> tuple[_ExportTarget, AsyncMock]:
+    """Return the target of the export "own" in an empty Secret that has one field manager, and its client."""
+    secret = Object({"metadata": {"managedFields": [{"manager": manager, "operation": "Apply", "fieldsV1": fields}]}})
+    kube = AsyncMock()
+    kube.get.return_value = kube.apply.return_value = secret
+    ctx = Mock(deps=Mock(kube=kube, read_only=False), holder=Mock(label="own"), status=AsyncMock())
+    return _ExportTarget(ctx, ExportTarget(kind="Secret", name="s", key="k")), kube
+
+
+async def test_removed_export_owns_no_empty_map() -> None:
+    target, kube = target_with("freehold-export-own", {})
+    await target.clear()
+    body = kube.apply.call_args.args[-1]
+    assert "data" not in body
+    assert "annotations" not in body["metadata"]
+
+
+@pytest.mark.parametrize("fields", [{"f:data": {}}, {"f:metadata": {"f:annotations": {}}}])
+async def test_empty_map_of_another_manager_is_reported_before_a_secret_is_generated(fields: dict[str, Any]) -> None:
+    target, _ = target_with("helm", fields)
+    with pytest.raises(ReconcileError, match="helm has applied an empty"):
+        await target.prepare()

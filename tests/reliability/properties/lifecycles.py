@@ -26,8 +26,8 @@ from tests.reliability.properties.generators import prerequisites
 from tests.reliability.properties.generators.edits import SpecEditor
 from tests.reliability.properties.generators.prerequisites import SpecTree
 
-_TIMEOUT_SECONDS = 30
-"""Generous timeout. No step of a lifecycle waits for anything."""
+_TIMEOUT_SECONDS = 180
+"""Ends a lifecycle that hangs. None waits for anything, but the longest needs 5 CPU seconds on a shared core."""
 
 ObservedValues = dict[Target, dict[str, Any]]
 """Observed field values of each object or binding."""

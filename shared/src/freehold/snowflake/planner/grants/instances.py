@@ -241,12 +241,13 @@ def _find_swapped(rule: GrantRule, objects: Objects) -> Iterator[tuple[str, Name
 
 
 def _find_copy(rule: GrantRule, object_type: str, name: Name, objects: Objects) -> Name | None:
-    """Return the only object outside the clone that has the same own name and the time of a remaining copy, or None."""
+    """Return the only object outside the clone with the same relative name and the time of a copy, or None."""
     clones = {_parse_key(key)[1].parts: since for key, since in (rule.record.clones or {}).items()}
     created = (each for listing in objects.listings.values() for each in listing.created.items())
     times = {time for each, time in created if is_within(each.parts, clones) and time >= min(clones.values())}
     names = {each for time in times for each in objects.names_of((object_type, milliseconds(time)))}
-    copies = [each for each in names if each.parts[-1] == name.parts[-1] and not is_within(each.parts, clones)]
+    depth = min(*map(len, clones), len(name.parts) - 1)
+    copies = [each for each in names if each.parts[depth:] == name.parts[depth:] and not is_within(each.parts, clones)]
     return copies[0] if len(copies) == 1 else None
 
 

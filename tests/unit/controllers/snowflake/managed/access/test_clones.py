@@ -205,6 +205,16 @@ async def test_swapped_copy_with_a_shared_time_loses_its_grants(
     assert rig.grants() == {"SELECT PR2.S.A"}
 
 
+async def test_swapped_copy_from_another_schema_keeps_its_own_grant(rig: AccessEstate) -> None:
+    rig.run("CREATE TABLE D.S.B (N INT)", "CREATE TABLE D.P.A (N INT)")
+    await rig.create("Database", "pr", CLONE)
+    key = await rig.create("GrantPrivilegesToAccountRole", "g", GRANT)
+    rig.run("GRANT SELECT ON TABLE PR.P.A TO ROLE READER")
+    rig.run("ALTER TABLE PR.S.A SWAP WITH D.S.B", "ALTER TABLE PR.P.A SWAP WITH D.P.A")
+    await rig.remove(key)
+    assert "SELECT D.P.A" in rig.grants()
+
+
 async def test_swapped_copy_keeps_a_grant_that_a_rule_on_the_source_declares(rig: AccessEstate) -> None:
     rig.run("CREATE TABLE D.S.B (N INT)")
     on_source = {**GRANT, "onSchemaObject": {**ON_TABLE, "objectName": "D.S.A"}}

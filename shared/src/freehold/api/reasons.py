@@ -195,8 +195,8 @@ class Reason(StrEnum):
     """`allPrivileges` includes privileges that the account does not support. The others are granted. Remedy: None.
     They are tried again every six hours, and when `freehold.dev/reconcile-now` changes."""
     TERMINAL_ERROR = "TerminalError"
-    """Snowflake rejected a statement. If another resource may remove the cause, the statement is first retried for a
-    minute. Remedy: Fix the cause in the message, which includes Snowflake's error number."""
+    """Snowflake rejected a statement, or Freehold cannot write a Secret or ConfigMap. If another resource may remove
+    the cause, a statement is first retried for a minute. Remedy: Fix the cause in the message."""
     RECONCILE_ERROR = "ReconcileError"
     """Snowflake did not respond, or returned an error that may be temporary. Remedy: If it lasts, fix the cause in the
     message."""

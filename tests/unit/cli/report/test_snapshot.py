@@ -303,7 +303,7 @@ def test_unreadable_cluster_is_not_an_empty_one(
         ("GRANT ROLE READER TO USER JOE", "gains-access JOE reads D.S: 4 tables, 1 view, and future ones"),
         ("REVOKE SELECT ON VIEW D.S.V FROM ROLE READER", "loses-access READER no longer reads D.S: view V"),
         ("GRANT SELECT ON TABLE D.S.T1 TO SHARE X", "gains-access share X reads D.S: table T1"),
-        ("ALTER USER JANE SET DISABLED = TRUE", "loses-access JANE is disabled"),
+        ("ALTER USER JANE SET DISABLED = TRUE", "loses-access JANE is disabled, but is still granted TEAM"),
         ("DROP USER JANE", "loses-access JANE is dropped"),
         ("DROP ROLE READER", "None READER is dropped"),
         ("CREATE USER NEW", "None NEW is a new user"),

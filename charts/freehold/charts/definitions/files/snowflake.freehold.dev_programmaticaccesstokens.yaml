@@ -60,9 +60,7 @@ spec:
 
           lifetime. An adopted token is rotated at once, because Snowflake does not return its value again. Snowflake does
 
-          not document whether a rotation keeps created_on, so Freehold accepts both results. A token is not renamed, because
-
-          its previous values refer to its name, and might then outlive its deletion. `freehold verify` probes both.'
+          not document whether a rotation keeps created_on.'
         required:
         - spec
         properties:
@@ -75,9 +73,7 @@ spec:
           spec:
             description: A programmatic access token of a user. Freehold writes it to a Secret, and rotates it after two thirds
               of its lifetime. An adopted token is rotated at once, because Snowflake does not return its value again. Snowflake
-              does not document whether a rotation keeps created_on, so Freehold accepts both results. A token is not renamed,
-              because its previous values refer to its name, and might then outlive its deletion. `freehold verify` probes
-              both.
+              does not document whether a rotation keeps created_on.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials. Defaults to the one in the annotation

@@ -11,7 +11,7 @@ from freehold.base.text import format_names
 from freehold.snowflake.access.comparison import AddedGrant, find_additions
 from freehold.snowflake.access.graph import AccessGraph, Principals, describe_container
 from freehold.snowflake.access.held import PUBLIC, Principal
-from freehold_cli.plan.access.phrases import Phrase, Rank, describe
+from freehold_cli.plan.access.phrases import Phrase, Rank, Verb, describe
 from freehold_cli.plan.output import AccessChange, Risk
 
 _MAX_UNCHANGED_PHRASES = 2
@@ -36,12 +36,12 @@ def build_lines(
 
     `new` and `dropped` are the affected principals that exist only after or only before the change.
     """
-    lines = _Lines(absent=dropped)
+    lines = _Lines(absent=dropped, disabled=after.disabled - dropped)
     lines.add_direction(before, after, affected, Risk.GAINS_ACCESS)
     lines.add_direction(after, before, affected, Risk.LOSES_ACCESS)
     for each in affected - new:
         if each in after.disabled and each not in before.disabled:
-            summary = "is dropped" if each in dropped else "is disabled"
+            summary = "is dropped" if each in dropped else _describe_disabled(each, after)
             lines.add(each, _Line(Risk.LOSES_ACCESS, _CAUSE, summary), {each})
         elif each in before.disabled and each not in after.disabled:
             lines.add(each, _Line(Risk.GAINS_ACCESS, _CAUSE, "is enabled again"), {each})
@@ -49,8 +49,8 @@ def build_lines(
 
 
 class _Lines:
-    def __init__(self, absent: Principals) -> None:
-        self._absent = absent
+    def __init__(self, absent: Principals, disabled: Principals) -> None:
+        self._absent, self._disabled = absent, disabled
         self._lines = defaultdict[_Line, dict[Principal, set[Principal]]](dict)
         self._describe = cache(describe)
 
@@ -62,7 +62,7 @@ class _Lines:
         additions, is_gain = find_additions(old, new, affected), risk is Risk.GAINS_ACCESS
         for subject, privileges, users in additions.access:
             for phrase in self._describe(privileges):
-                summary = f"{phrase.verb.gains if is_gain else phrase.verb.loses} {phrase.objects}"
+                summary = f"{self._choose_verb(phrase.verb, subject, is_gain=is_gain)} {phrase.objects}"
                 self.add(subject, _Line(risk, phrase.verb.rank, summary, phrase.privileges), users)
         for grant in (each for each in additions.grants if each.principal not in self._absent):
             cause = _name_cause(grant.role, is_gain=is_gain)
@@ -71,6 +71,11 @@ class _Lines:
                 self.add(grant.principal, _Line(risk, _CAUSE, cause), users)
             for remark, listed in self._find_remarks(grant, new, is_gain=is_gain):
                 self.add(grant.principal, _Line(None, _CAUSE, f"{cause}{remark}", listed))
+
+    def _choose_verb(self, verb: Verb, subject: Principal, *, is_gain: bool) -> str:
+        if is_gain:
+            return verb.gains
+        return verb.disabled if subject in self._disabled else verb.loses
 
     def _find_remarks(
         self, grant: AddedGrant, graph: AccessGraph, *, is_gain: bool
@@ -106,6 +111,12 @@ class _Lines:
             return _RISKS.index(line.risk), subject, line.rank, change.summary, change.users
 
         return [change for _, change in sorted(changes, key=order)]
+
+
+def _describe_disabled(user: Principal, graph: AccessGraph) -> str:
+    if roles := sorted(each.name for each in graph.roles_of(user) if each != PUBLIC):
+        return f"is disabled, but is still granted {format_names(roles, limit=None)}"
+    return "is disabled"
 
 
 def _name_cause(role: Principal | None, *, is_gain: bool) -> str:

@@ -35,12 +35,16 @@ class Rank(IntEnum):
 
 
 class Verb(NamedTuple):
-    """The words before an object, for a principal that gains, loses and has some privileges."""
+    """The words before an object, for a principal that gains, loses and has some privileges.
+
+    `disabled` replaces `loses` for a user who is disabled, and may still hold the privileges.
+    """
 
     rank: Rank
     gains: str
     loses: str
     has: str
+    disabled: str
 
 
 class Phrase(NamedTuple):
@@ -87,19 +91,21 @@ def _find_verb(privileges: Sequence[Privilege]) -> Verb:
     names = {each.grant.privilege.removeprefix(f"{INHERITED} ") for each in privileges}
     listed = "" if grant.is_membership else f" {format_names(sorted(names))} on"
     if privileges[0].grant_option:
-        return Verb(Rank.GRANT_OPTION, f"can grant{listed}", f"can no longer grant{listed}", f"can grant{listed}")
+        can, cannot = f"can grant{listed}", f"can no longer grant{listed}"
+        return Verb(Rank.GRANT_OPTION, can, cannot, can, cannot)
     if OWNERSHIP in names:
-        return _plain_verb(Rank.OWNS, "owns")
+        return _plain_verb(Rank.OWNS, "owns")._replace(disabled="can no longer act as the owner of")
     if names & _WRITING:
         return _plain_verb(Rank.WRITES, "reads and writes" if names & _READING else "writes")
     if names & _READING:
         return _plain_verb(Rank.READS, "reads")
     rank = Rank.ACCOUNT if grant.type in ("ACCOUNT", "ROLE") else Rank.OTHER
-    return Verb(rank, f"gets{listed}", f"loses{listed}", f"has{listed}")
+    return Verb(rank, f"gets{listed}", f"loses{listed}", f"has{listed}", f"can no longer use{listed}")
 
 
 def _plain_verb(rank: Rank, words: str) -> Verb:
-    return Verb(rank, words, f"no longer {words.replace(' and ', ' or ')}", words)
+    loses = f"no longer {words.replace(' and ', ' or ')}"
+    return Verb(rank, words, loses, words, loses)
 
 
 def _container_of(target: Grant) -> Container:

@@ -213,8 +213,8 @@ async def disable(
     deps.in_flight.finish(handle.uid, "DROP")
     await handle.clear_intent()
     if inputs.renamed_to:
-        return decide_deletion.retain_by_default(inputs, "It was disabled.")
-    return decide_deletion.retain_by_default(inputs, "It was disabled until a resource manages it again.")
+        return decide_deletion.retain_by_default(inputs, "The deletion disables it.")
+    return decide_deletion.retain_by_default(inputs, "The deletion disables it until a resource manages it again.")
 
 
 async def delete_released_claims(deps: Dependencies, container: ClaimHandle) -> None:

@@ -336,6 +336,9 @@ def _default_retention_reason(subject: ReconcileInput) -> str | None:
     if subject.kind.drop.disable and (denial := subject.lost_permission or subject.keep_access_denial):
         return denial.removesuffix(".")
     if has_default_policy(subject) and subject.kind.default_deletion_policy == "Orphan":
+        if subject.kind.drop.disable:
+            # Naming Orphan would mislead, because an explicit Orphan leaves the object enabled.
+            return "deletionPolicy is not set"
         return f"deletionPolicy is not set and the default for kind {subject.kind.name} is Orphan"
     return _adoption_retention_reason(subject)
 

@@ -258,10 +258,16 @@ async def test_account_privileges_come_first() -> None:
 async def test_disabled_enabled_and_deleted_user() -> None:
     others = access("REPORTER", warehouses=[USE_W], members={"users": ["EVE"]})
     enabled, disabled = (others | resource("User", "eve", name="EVE", disabled=each) for each in (False, True))
-    lost = ["- EVE (EVE) is disabled", "- EVE (EVE) loses USAGE on warehouse W"]
+    lost = [
+        "- EVE (EVE) is disabled, but is still granted REPORTER",
+        "- EVE (EVE) can no longer use USAGE on warehouse W",
+    ]
     assert await change(enabled, disabled) == lost
     assert await change(disabled, enabled) == ["+ EVE (EVE) is enabled again", "+ EVE (EVE) gets USAGE on warehouse W"]
-    assert await change(enabled, access("REPORTER", warehouses=[USE_W])) == ["- EVE (EVE) is dropped", lost[1]]
+    assert await change(enabled, access("REPORTER", warehouses=[USE_W])) == [
+        "- EVE (EVE) is dropped",
+        "- EVE (EVE) loses USAGE on warehouse W",
+    ]
 
 
 async def test_user_that_is_kept_and_disabled_loses_its_access() -> None:
@@ -272,8 +278,19 @@ async def test_user_that_is_kept_and_disabled_loses_its_access() -> None:
     ]
     assert lines(await check_commit(estate, {})) == [
         "- EVE (EVE) is disabled",
-        "- EVE (EVE) loses USAGE on warehouse W",
+        "- EVE (EVE) can no longer use USAGE on warehouse W",
     ]
+
+
+async def test_disabled_user_is_shown_with_the_roles_that_are_not_revoked() -> None:
+    estate = account("")
+    estate.apply_provider_config(deletion={})
+    await check_commit(estate, resource("User", "eve", name="EVE") | access("REPORTER", members={"users": ["EVE"]}))
+    estate.sql("GRANT ROLE ACCOUNTADMIN TO USER EVE")
+    text = "\n".join(lines(await check_commit(estate, {})))
+    assert "- EVE (EVE) is disabled, but is still granted ACCOUNTADMIN\n" in text
+    assert "can no longer use roles ACCOUNTADMIN" in text
+    assert "can no longer act as the owner of" in text
 
 
 @pytest.mark.slow

@@ -76,10 +76,10 @@ def _is_inactive(observation: Observation) -> bool:
 class ProgrammaticAccessTokenSpec(SnowflakeSpec):
     """A programmatic access token of a user. Freehold writes it to a Secret, and rotates it after two thirds of its
     lifetime. An adopted token is rotated at once, because Snowflake does not return its value again. Snowflake does
-    not document whether a rotation keeps created_on, so Freehold accepts both results. A token is not renamed, because
-    its previous values refer to its name, and might then outlive its deletion. `freehold verify` probes both.
+    not document whether a rotation keeps created_on.
     """
 
+    # A token is not renamed, because its previous values refer to its name, and might then outlive its deletion.
     name: OwnName = identifying(required=True, pattern=r"^[A-Z_][A-Z0-9_]*$")
     """Name of the token in Snowflake: uppercase letters, digits and underscores. It is unique for its user."""
     user_name: Annotated[Name, Names("USER", "grantOn")] | None = identifying()

@@ -81,7 +81,8 @@ def test_api_server_with_cert_manager_and_prometheus_operator_accepts_every_valu
 
 def test_every_value_is_tested_with_non_default() -> None:
     def changed(path: tuple[str, ...], default: object) -> bool:
-        return bool(reduce(lambda group, key: group[key], path[:-1], EVERY_VALUE).get(path[-1], default) != default)
+        group = reduce(lambda parent, key: parent.get(key, {}), path[:-1], EVERY_VALUE)
+        return bool(group.get(path[-1], default) != default)
 
     untested = {
         ".".join(each.path) for each in walk(Values()) if not each.group and not changed(each.path, each.default)

@@ -159,7 +159,9 @@ def test_helm_and_freehold_work_in_demo_shell(demo: RunningDemo) -> None:
     # The demo has added spec.access with kubectl patch, so the manifest lacks it.
     plan = demo.attempt(f"freehold plan -f {demo.stage.folder}/team-a.yaml")
     assert plan.returncode == 2, plan.stdout
-    assert re.fullmatch(r"~ alter Database team-a/sales.*\n +spec.access is .*\nPlan: 1 to alter.\n", plan.stdout)
+    # On a slow machine, the plan first reports its progress.
+    output = re.sub(r"(?m)^[\w ]+: \d+ of \d+\n", "", plan.stdout)
+    assert re.fullmatch(r"~ alter Database team-a/sales.*\n +spec.access is .*\nPlan: 1 to alter.\n", output)
 
 
 def test_logs_work_and_exec_points_to_cluster_demo(demo: RunningDemo) -> None:

@@ -144,7 +144,7 @@ async def test_parameters_of_a_table_are_read_only_after_its_columns_differ() ->
 
 
 async def test_reads_of_one_role_do_not_wait_for_those_of_another(monkeypatch: pytest.MonkeyPatch) -> None:
-    # With these limits, one resource stands for all that can be read or reconciled at a time.
+    # With these limits, only one resource can be read or reconciled at a time.
     monkeypatch.setattr(Progress.map, "__kwdefaults__", {"limit": 1})
     monkeypatch.setattr("freehold_cli.plan.order.MAX_CONCURRENT_RESOURCES", 1)
     specs: Specs = {

@@ -345,7 +345,7 @@ def _channel() -> rattler.Channel:
 
 
 def _read_lock() -> dict[str, dict[str, Pins]]:
-    return dict(yaml.safe_load(LOCK_FILE.read_text()) or {})
+    return dict(yaml.load(LOCK_FILE.read_text(), yaml.CSafeLoader) or {})
 
 
 def _parse_path(path: str) -> tuple[str, str, str, str]:

@@ -232,7 +232,7 @@ class HybridTableSpec(BaseTableSpec):
         diff=_diff_indexes,
         codec=_IndexesCodec(),
         observe=_observe_indexes,
-        source="show.indexes",
+        source="show indexes",
         details=(_INDEXES.name, _FOREIGN_KEYS.name),
         clause=_index_definitions,
         default=None,

@@ -112,7 +112,7 @@ def constraints_field(diff: DiffFunction, **options: Unpack[Options]) -> Any:
     defaults: Options = {
         "codec": _constraints.ConstraintsCodec(),
         "observe": _constraints.observe_constraints,
-        "source": "show.primary_keys, show.unique_keys, show.imported_keys",
+        "source": "show primary keys, show unique keys, show imported keys",
         "details": tuple(_constraints.KEY_QUERIES),
         "position": ClausePosition.ELEMENTS,
         "min_length": 1,

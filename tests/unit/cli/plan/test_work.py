@@ -114,7 +114,7 @@ async def test_parameters_are_read_only_for_a_resource_that_manages_one() -> Non
         return await connection.execute(statement, tag)
 
     def new_client(_installation: str, **options: Any) -> InterceptedClient:
-        return InterceptedClient(estate, execute, monotonic, **options)
+        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
 
     entries = (await estate.whole_plan(specs, new_client)).entries
     assert {each.resource.name for each in entries if each.statements} == {"plain", "tuned"}
@@ -141,6 +141,18 @@ async def test_parameters_of_a_table_are_read_only_after_its_columns_differ() ->
     estate.sql("ALTER TABLE D.PUBLIC.T ALTER COLUMN A COMMENT 'theirs'", "R")
     assert [each.resource.name for each in await estate.plan(specs) if each.statements] == ["t"]
     assert parameters in estate.queries
+
+
+@pytest.mark.parametrize("drift", ["ALTER COLUMN ID COMMENT 'theirs'", "DROP CONSTRAINT FK"])
+async def test_only_a_table_whose_listings_differ_is_described(drift: str) -> None:
+    specs = dict(list(tables_with_foreign_keys().items())[:10])
+    specs[Key("Table", "n", "t3")]["columns"][0]["comment"] = "ours"
+    await apply(estate := new_estate(), specs)
+    estate.sql(f"ALTER TABLE D.S0.T3 {drift}", "R")
+    estate.queries.clear()
+
+    assert [each.resource.name for each in await estate.plan(specs) if each.statements] == ["t3"]
+    assert {each.split()[2] for each in estate.queries if each.startswith("DESCRIBE")} == {'"D"."S0"."T3"'}
 
 
 async def test_reads_of_one_role_do_not_wait_for_those_of_another(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -229,7 +241,7 @@ async def send_times(estate: Estate, specs: Specs, expected: PlanAction, latency
         return await connection.execute(statement, tag)
 
     def new_client(_installation: str, **options: Any) -> InterceptedClient:
-        return InterceptedClient(estate, execute, monotonic, **options)
+        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
 
     entries = (await estate.whole_plan(specs, new_client)).entries
     assert {each.action for each in entries} == {expected}, {each.reason for each in entries}

@@ -69,7 +69,7 @@ class _PlanRun(DryRun):
     """Omits the details and fingerprints that could only change the status."""
 
     async def reconcile_steps(self, ctx: ReconcileContext) -> None:
-        ctx.depth, ctx.has_resyncs = needed_depth(ctx.writer.resource), False
+        ctx.depth, ctx.has_resyncs = await needed_depth(ctx.deps, ctx.writer.resource), False
         await super().reconcile_steps(ctx)
 
 

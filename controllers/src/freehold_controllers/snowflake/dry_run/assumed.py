@@ -10,23 +10,26 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from typing import Any, Literal
 
 from freehold.api.annotations import FINALIZER
 from freehold.api.reasons import Reason
+from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Identity
 from freehold.catalog import reservations
 from freehold.catalog.resolve import Provider, Resolved, resolve, resolve_provider
 from freehold.claims.confirmation import Token, with_entries_used
 from freehold.claims.model import Claim, ClaimSpec, GrantRecord, Holder, Proof, new_claim
 from freehold.claims.renames import previous_identity
-from freehold.kube.conditions import build_condition
+from freehold.kube.conditions import build_condition, is_current
 from freehold.kube.errors import AlreadyExists
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.grants.object_scope import parse_bulk_transfer
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Depth, Observation
 from freehold.snowflake.model.spec import without_clone_source
 from freehold.snowflake.planner import hashes
@@ -39,6 +42,7 @@ from freehold_controllers.common.status import READY, SYNCED, is_healthy
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, as_holder
 from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
+from freehold_controllers.snowflake.managed.resync.check import held_identities
 from freehold_controllers.snowflake.managed.undeclared import RoleSearch
 
 _LEFT_TO_RECONCILE = (ValueError, ReconcileError, SnowflakeError, ConfigurationError)
@@ -116,21 +120,40 @@ async def keep_token(deps: Dependencies, resource: Object) -> bool:
     return bool(ended)
 
 
-def needed_depth(resource: Object) -> Depth:
+async def needed_depth(deps: Dependencies, resource: Object) -> Depth:
     """Return the least depth that shows all that a resource in sync manages. A difference is read deeply."""
     kind, tracked = KINDS[resource.kind], resource.status.get("trackedParameters") or ()
     if not is_healthy(resource):
         return "deep"
-    with suppress(ValueError):
+    with suppress(*_LEFT_TO_RECONCILE):
         spec = resource.parsed(kind.spec)
-        in_use = {hashes.top_level_name(each) for each in (*hashes.field_hashes(kind, spec), *tracked)}
+        in_use = {hashes.top_level_name(each) for each in (*hashes.field_names(kind, spec), *tracked)}
         sources = [each.property.source for each in kind.fields if each.name in in_use]
         is_in_row = all(each.startswith("show.") for each in sources)
-        if is_in_row and not compared_detail_queries(kind, spec, tracked):
+        queries = compared_detail_queries(kind, spec, tracked)
+        if is_in_row and not queries:
             return "shallow"
         if kind.show.parameters and not any(each.startswith("parameters") for each in sources):
-            return "details"
+            return "shallow" if await _are_listed_as_recorded(deps, resource, queries) else "details"
     return "deep"
+
+
+async def _are_listed_as_recorded(deps: Dependencies, resource: Object, queries: Collection[str]) -> bool:
+    """Return True if each detail query has a listing that shows what the last reconcile saw. A resync does the same."""
+    kind, recorded = KINDS[resource.kind], (resource.status.get("inputs") or {}).get("listings") or {}
+    owned = held_identities(deps, resource.key)
+    if not (owned and recorded and recorded.keys() >= set(queries) and is_current(resource, SYNCED)):
+        return False
+    login = await deps.connector.login(resource.key, *deps.provider_of(resource))
+    settings, (*schema, name) = login.acting_as(resource.spec.get("useRole")).settings, owned[0].parts
+
+    async def matches(query: Query) -> bool:
+        if query.listing is None:
+            return False
+        rows_of = await deps.snowflake.list_details(settings, query.listing, schema, -math.inf)
+        return rows_of is not None and hashes.listing_hash(query.listing, rows_of(name)) == recorded[query.name]
+
+    return all(await run_concurrently([partial(matches, each) for each in kind.queries if each.name in queries]))
 
 
 async def read_ahead(run: DryRun, resource: Object, *, assumed: bool) -> bool:
@@ -141,13 +164,14 @@ async def read_ahead(run: DryRun, resource: Object, *, assumed: bool) -> bool:
     Returns:
         False if the resource owns an object that is hidden, because the login has another role than the resource.
     """
-    deps, kind, depth, is_visible = run.deps, KINDS[resource.kind], needed_depth(resource), True
+    deps, kind, is_visible = run.deps, KINDS[resource.kind], True
     if kind.is_grant_rule or (not assumed and (kind.transfer or resource.spec.get("paused"))):
         return is_visible
     with suppress(*_LEFT_TO_RECONCILE):
         managed = ManagedResource(await deps.apply_default_provider(resource), kind, resource.parsed(kind.spec))
         login = await deps.connector.login(resource.key, *managed.provider)
         details = required_detail_queries(kind, managed.spec, managed.tracked or ())
+        depth = await needed_depth(deps, resource)
         for identity, claim in await _find_objects(deps, managed):
             client = deps.external_client(managed, login, kind.target_for(identity.name), details)
             if claim is None:

@@ -34,6 +34,7 @@ from freehold.snowflake.kinds.grants.access_grants import (
 )
 from freehold.snowflake.kinds.grants.grant_ownership import GrantOwnershipSpec
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.capabilities import DetailListing
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Depth, Observation, Row, has_grant_option
 from freehold.snowflake.model.property import Target
@@ -300,6 +301,14 @@ class DryRunClient(SnowflakeClient):
     ) -> Sequence[Row]:
         read = partial(self._snowflake.list_rows, settings, not_before=not_before, max_age=max_age)
         return await self._read(settings, query, read)
+
+    async def list_details(
+        self, settings: ConnectionSettings, listing: DetailListing, schema: Sequence[str], not_before: float
+    ) -> Callable[[str], Sequence[Row]] | None:
+        """Return None after a rename, because the rows would have the previous names."""
+        if self.changes(settings).renamed:
+            return None
+        return await self._snowflake.list_details(settings, listing, schema, not_before)
 
     async def query_or_listing(self, settings: ConnectionSettings, query: Sql, listing: Sql, tag: QueryTag) -> LiveRows:
         """Return the listing, which the dry run has usually read before."""

@@ -36,7 +36,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec, clone_source
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.model.touched import name_warnings
 from freehold.snowflake.planner import hashes
-from freehold.snowflake.planner.hashes import field_hashes
+from freehold.snowflake.planner.hashes import field_names
 from freehold.snowflake.planner.state import ReconcileInput
 
 MAX_OUTPUT_LENGTH = 32 * 1024
@@ -138,7 +138,7 @@ def required_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection
 
 def compared_detail_queries(kind: Kind, spec: SnowflakeSpec, tracked: Collection[str]) -> frozenset[str]:
     """Return the detail queries needed for fields that are set or tracked, and for the kind's parts."""
-    in_use = {*field_hashes(kind, spec), *tracked}
+    in_use = {*field_names(kind, spec), *tracked}
     queries = frozenset(
         detail for field in kind.fields if field.name in in_use for detail in _field_detail_queries(field, in_use)
     )

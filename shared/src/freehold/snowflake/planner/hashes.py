@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from hashlib import blake2b
 
@@ -78,11 +78,19 @@ def top_level_name(path: str) -> str:
 def field_hashes(kind: Kind, spec: SnowflakeSpec) -> Mapping[str, str]:
     """Return a short hash for each managed field and list item that the spec sets. References must be resolved."""
     return dict.fromkeys(write_only_markers(kind, spec).values(), "created") | {
-        name: _hash(part)[:_FIELD_HASH_LENGTH]
-        for each in kind.fields
-        if each.property.managed and (value := each.value(spec)) is not None
-        for name, part in tracked_values(each, value)
+        name: _hash(part)[:_FIELD_HASH_LENGTH] for name, part in _managed_values(kind, spec)
     }
+
+
+def field_names(kind: Kind, spec: SnowflakeSpec) -> set[str]:
+    """Return the keys of `field_hashes`, without the cost of the hashes."""
+    return {*write_only_markers(kind, spec).values(), *(name for name, _ in _managed_values(kind, spec))}
+
+
+def _managed_values(kind: Kind, spec: SnowflakeSpec) -> Iterator[tuple[str, object]]:
+    for each in kind.fields:
+        if each.property.managed and (value := each.value(spec)) is not None:
+            yield from tracked_values(each, value)
 
 
 def with_periods(kind: Kind, spec: SnowflakeSpec, values: Mapping[str, str], now: datetime) -> Mapping[str, str]:

@@ -3,7 +3,8 @@
 A peer applies its project (`projects.py`), and is measured. Freehold then imports and adopts that account, and is
 measured with its default rate limit. Both add the same privilege to the same role. The peers run with their defaults,
 and no measured run is their first. Half of Permifrost's statements are the ROLLBACK that follows each of the others. A
-real account may answer that faster than a SHOW, which could at most halve Permifrost's time.
+real account may answer that faster than a SHOW, which could at most halve Permifrost's time. Freehold logs in
+with a key pair. With a password, a plan would log in for one owning role after the other.
 
 Tasks:
     plan: A preview of all files with no change, until the command exits: `permifrost run --dry`, `snowddl plan`, or

@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import time
+from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
+
+from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from benchmarks import estate
 from benchmarks.harness.installation import USER, Installation, poll_until
@@ -18,6 +22,7 @@ from freehold_devstack.snowflake.engine.journal import OK
 PRIVILEGED_ROLES = "--allowed-privileged-roles=SECURITYADMIN"
 """The owner of SnowDDL's objects inherits this role."""
 
+_CREDENTIALS = {"secretRef": {"name": "key-pair", "key": "key"}}
 _QUIET_SECONDS = 5
 """The controllers count as idle after this time without a statement. It also refills their rate limit."""
 _ADOPTION_TIMEOUT_SECONDS = 400
@@ -79,17 +84,26 @@ class Comparison:
         return {"plan": plan, "change": change, "change_all_files": change}
 
     def _adopt(self) -> None:
+        self._set_key_pair()
         tenant, first = self._tenant, self._emulator.sequence
+        apply_provider = partial(tenant.apply_provider, USER, authenticationType="KeyPair", credentials=_CREDENTIALS)
         # Only the import needs a warehouse, to search tables for data metric functions.
-        tenant.apply_provider(USER, warehouse=WAREHOUSE)
+        apply_provider(warehouse=WAREHOUSE)
         tenant.wait_ready("ProviderConfig", "default")
         estate.import_account(self._installation, tenant.namespace, self._manifests, *self._project.import_options)
-        tenant.apply_provider(USER, rateLimit=None)
+        apply_provider(rateLimit=None)
         tenant.wait_ready("ProviderConfig", "default")
         self._apply(f"--kustomize={self._manifests}")
         kinds = {kind for kind, _ in estate.read_documents(self._manifests)}
         estate.wait_until_ready(tenant, kinds, _ADOPTION_TIMEOUT_SECONDS)
         self._emulator.assert_only_reads(since=first)
+
+    def _set_key_pair(self) -> None:
+        key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
+        public = b64encode(key.public_key().public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)).decode()
+        self._emulator.sql(f"ALTER USER {USER} SET RSA_PUBLIC_KEY = '{public}'")
+        private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+        self._tenant.apply("Secret", "key-pair", api="v1", data={"key": b64encode(private).decode()})
 
     def _measure_changes(self) -> dict[str, Cost]:
         edited, costs = self._installation.folder / "edited.yaml", {}

@@ -8,12 +8,13 @@ from contextlib import nullcontext, suppress
 from functools import partial
 from typing import Any
 
-from freehold.base.concurrency import run_concurrently
+from freehold.base.concurrency import frequent_thread_switches, run_concurrently
 from freehold.kube.conditions import is_applied
 from freehold.kube.getter import live_getter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.client.login_guard import CommandLoginGuard
 from freehold.snowflake.client.rate_limiter import RateLimiter
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.kinds.registry import KINDS
@@ -54,10 +55,12 @@ async def plan_snowflake(api: PlanApi, request: PlanRequest) -> Plan:
         ApiError: The cluster cannot be read.
     """
     limiter = RateLimiter()
-    async with SnowflakeClient("freehold-plan", rate_limiter=limiter) as snowflake:
+    async with SnowflakeClient("freehold-plan", rate_limiter=limiter, login_guard=CommandLoginGuard()) as snowflake:
         snowflake.reuse_reads()
         snowflake.find_storage_at_login()
-        return await _plan(api, request, snowflake, limiter)
+        # The event loop is rarely idle, and the driver's threads need the interpreter lock many times for a request.
+        with frequent_thread_switches():
+            return await _plan(api, request, snowflake, limiter)
 
 
 async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, limiter: RateLimiter) -> Plan:

@@ -227,7 +227,7 @@ class SnowflakePlan:
         by_role = defaultdict[str | None, list[Object]](list)
         for each in resources:
             by_role[each.spec.get("useRole")].append(each)
-        # A user has one login at a time, so the roles that most resources wait for go first.
+        # With a password, a user has one login at a time, so the roles that most resources wait for go first.
         groups = sorted(by_role.values(), key=len, reverse=True)
         reads = [partial(self._progress.map, _READING, read, each) for each in groups]
         roles = [each for each in resources if issubclass(KINDS[each.kind].spec, RoleSpec)]

@@ -3,13 +3,28 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
+import sys
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from contextlib import contextmanager
 from typing import TypeVar
 
 T = TypeVar("T")
 
 MAX_CONCURRENT_REQUESTS = 16
 """Enough to use the default rate limit of an account when a statement takes a third of a second."""
+
+_SWITCH_INTERVAL_SECONDS = 0.0005
+
+
+@contextmanager
+def frequent_thread_switches() -> Iterator[None]:
+    """Within the context, let a thread wait only a tenth of the usual time for the interpreter lock of a busy one."""
+    interval = sys.getswitchinterval()
+    sys.setswitchinterval(_SWITCH_INTERVAL_SECONDS)
+    try:
+        yield
+    finally:
+        sys.setswitchinterval(interval)
 
 
 async def run_concurrently(

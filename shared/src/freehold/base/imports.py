@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-_COLLECTION_THRESHOLD = 500_000
-"""Number of new objects that starts a garbage collection. The imports of every program create fewer."""
+_COLLECTION_THRESHOLD = 2_000_000
+"""Number of new objects that starts a garbage collection. Imports and a plan of average size create fewer."""
 
 
 @contextmanager

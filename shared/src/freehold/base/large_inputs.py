@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sys
 from collections.abc import AsyncIterator, Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
@@ -12,13 +11,12 @@ from weakref import WeakValueDictionary
 
 import orjson
 
+from freehold.base.concurrency import frequent_thread_switches
+
 T = TypeVar("T")
 
 MAX_SMALL_KIB = 100
 """Size as JSON, above which an input is large."""
-
-_SWITCH_INTERVAL_SECONDS = 0.0005
-"""While the thread works on a large input, the event loop waits this long for the interpreter lock after any I/O."""
 
 # More threads would finish no sooner, and each would take the interpreter lock from the event loop.
 _THREAD = ThreadPoolExecutor(max_workers=1, thread_name_prefix="large-inputs")
@@ -55,12 +53,8 @@ async def without_blocking(compute: Callable[[], T], *inputs: object) -> T:
 
 def _with_frequent_switches(compute: Callable[[], T]) -> T:
     # At other times, a short interval would let the threads of the Snowflake driver interrupt every reconcile.
-    interval = sys.getswitchinterval()
-    sys.setswitchinterval(_SWITCH_INTERVAL_SECONDS)
-    try:
+    with frequent_thread_switches():
         return compute()
-    finally:
-        sys.setswitchinterval(interval)
 
 
 class ByteBudget:

@@ -25,7 +25,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from freehold.base.locks import AnnotationCheck, HeldLock, LocalLocks, Locks
 from freehold.snowflake.client import metrics
-from freehold.snowflake.client.credentials import Password, ProgrammaticAccessToken
+from freehold.snowflake.client.credentials import KeyPair, Password, ProgrammaticAccessToken
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import CredentialsRefused, LoginAttemptsSpent, LoginNotAttempted
 from freehold.snowflake.client.settings import ConnectionSettings
@@ -164,6 +164,30 @@ class LoginGuard:
         return LoginRejection(
             settings.revision, now, error.message, error.number, error.error_class, _address(settings)
         )
+
+
+class CommandLoginGuard(LoginGuard):
+    """The guard of a short command. Once a key pair is accepted, its other roles log in at the same time."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._accepted: set[tuple[str, str]] = set()
+
+    @asynccontextmanager
+    async def attempt(self, settings: ConnectionSettings) -> AsyncIterator[None]:
+        """See `LoginGuard.attempt`. After a rejection, logins are serialized again."""
+        key = _lock_name(settings), settings.revision
+        async with AsyncExitStack() as lock:
+            await lock.enter_async_context(super().attempt(settings))
+            if key in self._accepted:
+                await lock.aclose()
+            try:
+                yield
+            except CredentialsRefused:
+                self._accepted.discard(key)
+                raise
+            if isinstance(settings.credential, KeyPair):
+                self._accepted.add(key)
 
 
 def _attempts_spent(settings: ConnectionSettings, wrong: tuple[LoginRejection, ...]) -> LoginAttemptsSpent:

@@ -11,10 +11,10 @@ import pytest
 
 from freehold.base.locks import LocalLocks
 from freehold.snowflake.client import login_guard
-from freehold.snowflake.client.credentials import Password
+from freehold.snowflake.client.credentials import KeyPair, Password
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import CredentialsRefused, LoginNotAttempted, Unreachable
-from freehold.snowflake.client.login_guard import RETRY_INTERVAL, LoginGuard
+from freehold.snowflake.client.login_guard import RETRY_INTERVAL, CommandLoginGuard, LoginGuard
 from freehold.snowflake.client.settings import ConnectionSettings
 from tests.harness.fakes.snowflake_client import SETTINGS
 
@@ -230,3 +230,22 @@ async def test_retries_and_a_locked_user_leave_attempts_for_a_corrected_password
 async def test_hanging_login_of_a_tenant_does_not_delay_another_namespace(account: Account) -> None:
     async with account.new_guard().attempt(TENANT), asyncio.timeout(3), account.new_guard().attempt(WRONG):
         pass
+
+
+@pytest.mark.parametrize(("credential", "concurrent"), [(KeyPair("Secret", b"", ""), 3), (SETTINGS.credential, 1)])
+async def test_command_logs_in_concurrently_only_with_an_accepted_key_pair(
+    account: Account, credential: KeyPair | Password, concurrent: int
+) -> None:
+    guard, settings = CommandLoginGuard(), replace(WRONG, credential=credential)
+    await asyncio.gather(*(account.login(guard, settings.with_role(each)) for each in "ABC"), return_exceptions=True)
+    assert account.attempts == 1
+
+    account.failure, settings = None, replace(settings, revision="2")
+    await account.login(guard, settings)
+    account.attempts = 0
+    account.may_respond.clear()
+    logins = asyncio.gather(*(account.login(guard, settings.with_role(each)) for each in "ABC"))
+    await asyncio.wait([logins], timeout=1)
+    assert account.attempts == concurrent
+    account.may_respond.set()
+    await logins

@@ -56,9 +56,10 @@ def of_grant_rule(rule: Binding, *, grant_option: bool) -> Iterator[Sql]:
     yield from offline_statements([rule], grant_option=grant_option)
     for action in (Action.REVOKE, Action.REVOKE_OPTION)[: 1 + grant_option]:
         for statement in build_statements(exact_steps([rule], action), Account(), cascade=True):
-            # Only the listing of its grantee has an inherited grant.
-            if not statement.steps[0].grant.is_inherited:
-                yield show_grants_for(statement.steps[0].grant)
+            grant = statement.steps[0].grant
+            # An inherited grant in the account has no object to look up.
+            if grant.parts or not grant.is_inherited:
+                yield show_grants_for(grant)
             yield statement.sql
 
 

@@ -60,6 +60,7 @@ endif
 
 # These tests often wait for servers, so use more workers than the two cores that the documented times assume.
 WORKERS = 4
+CLUSTERS = 3
 OMITTED = $(CLUSTER) or exhaustive or client
 
 .PHONY: test-slow
@@ -69,13 +70,15 @@ test-slow: $(READY) ## Run the slow tests, with matrices only for the representa
 
 .PHONY: test-cluster
 test-cluster: test-prerequisites ## Run the end-to-end, cert-manager, CloudNativePG, alert and crash tests; needs root and Go
-	$(PYTEST) --ignore tests/unit --ignore tests/devstack/snowflake -m '$(CLUSTER)' -n 3
+	$(PYTEST) --ignore tests/unit --ignore tests/devstack/snowflake -m '$(CLUSTER)' -n $(CLUSTERS)
 
 .PHONY: test-all
 test-all: OMITTED = $(CLUSTER)
 test-all: export DRILL_TEAMS = 8
 test-all: export MODEL_RUNS = 130
 test-all: export UPGRADE_ALL_KINDS = 1
+# Beside two other clusters, an API server that upgrades all CRDs can miss the webhook's deadline.
+test-all: CLUSTERS = 2
 test-all: test-prerequisites test test-slow test-cluster ## Run all tests with all cases, and real Snowflake clients; needs root and Go
 
 .PHONY: test-prerequisites

@@ -212,6 +212,9 @@ def _build_body(claim: Claim, spec: ClaimSpec, annotations: Mapping[str, str] | 
     }
     if claim.uid:
         metadata |= {"uid": claim.uid, "resourceVersion": claim.resource_version}
+        # Nobody applies a claim, and these entries would double its size in etcd, in lists and in watch events.
+        # Source: "Clearing managedFields" in the Kubernetes documentation of server-side apply.
+        metadata["managedFields"] = [{}]
     return {
         "apiVersion": CLAIM.path.api_version,
         "kind": CLAIM.kind,

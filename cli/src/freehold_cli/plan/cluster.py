@@ -112,6 +112,25 @@ def path_of(key: Key) -> ResourceType:
     return NAMESPACES if key.kind == NAMESPACES.kind else RESOURCES_BY_KIND[key.kind].path
 
 
+def is_stored(manifest: Mapping[str, Any], stored: Object | None) -> bool:
+    """Return True if the API server has accepted all values of a manifest, and has added only defaults to its spec."""
+    if stored is None or "spec" not in manifest or not _contains(stored.raw, manifest):
+        return False
+    model = RESOURCES_BY_KIND[stored.kind].spec
+    with suppress(ValidationError):
+        return stored.parsed(model) == model.model_validate(manifest["spec"])
+    return False
+
+
+def _contains(whole: object, part: object) -> bool:
+    if isinstance(whole, dict) and isinstance(part, dict):
+        return all(name in whole and _contains(whole[name], value) for name, value in part.items())
+    if isinstance(whole, list) and isinstance(part, list):
+        return len(whole) == len(part) and all(map(_contains, whole, part))
+    # In Python, True equals 1.
+    return type(whole) is type(part) and whole == part
+
+
 def changed_fields(before: Object, after: Object) -> list[str]:
     """Return the sorted top-level fields in which two specs differ. A stored spec has the defaults of its CRD."""
     old, new, model = before.spec, after.spec, RESOURCES_BY_KIND[after.kind].spec

@@ -28,7 +28,7 @@ from freehold_cli.login.connections import ConnectionNotFound, load_connection
 from freehold_cli.manifests import RESOURCES_BY_KIND, apply_manifest, manifest_key
 from freehold_cli.options import PlanOptions
 from freehold_cli.plan import postgres
-from freehold_cli.plan.cluster import PlanApi
+from freehold_cli.plan.cluster import PlanApi, is_stored
 from freehold_cli.plan.manifests import check_manifest, plan_unread_kind
 from freehold_cli.plan.output import Plan
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
@@ -90,6 +90,8 @@ async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan
         await api.load((each.kind, each.namespace) for each in keys)
         stored = dict(zip(keys, await run_concurrently([partial(read, each) for each in keys]), strict=True))
     changed = [pair for pair in zip(keys, request.manifests, strict=True) if pair[1] != base.get(pair[0])]
+    if cluster:
+        changed = [(key, each) for key, each in changed if not is_stored(each, stored[key])]
     checked = request.progress.each("Checking manifests", changed)
     entries = [entry for key, each in checked if (entry := check_manifest(each, stored[key]))]
     rejected = {each.resource: request.declared[each.resource] for each in entries}

@@ -124,7 +124,8 @@ class SnowflakePlan:
         self._held = {key: self._deps.claim_index.held_by(_holder(each)) for key, each in self._stored.items() if each}
         # The logins and queries of most resources wait while admission and reconciles use the CPU.
         run_all = partial(self._run_all, manifests, removed, denied, unchanged)
-        await run_concurrently([partial(self._prefetch, unchanged.values()), run_all])
+        renames = any(_is_renamed(self._stored[key], each) for key, each in manifests.items())
+        await run_concurrently([partial(self._prefetch, unchanged.values(), renames=renames), run_all])
         await self._scheduler.run(self._find_referring(removed))
         await self._skip_hidden()
         # A role finds its undeclared grants only when all rules and objects are as they will stay.
@@ -162,12 +163,22 @@ class SnowflakePlan:
         self._notes.pop(key, None)
         if cause := _find_denied_dependency(self._deps, resource, denied):
             self._denied[key] = PlanEntry(key, "", PlanAction.DENY, reason=_format_denied_dependency(cause))
+        elif self._is_applied_as(resource):
+            # kubectl sends no request for it.
+            return
         elif messages := await self._admit(resource, stored, manifests):
             self._denied[key] = replace(deny(manifests[key], messages), notes=tuple(self._notes[key]))
         if key in self._denied and stored:
             self._api.store(stored)
         elif key in self._denied:
             self._api.remove(path_of(key), key.name, key.namespace)
+
+    def _is_applied_as(self, resource: Object) -> bool:
+        """Return True if the cluster has this version of a resource, in sync and with its claims."""
+        stored = self._stored[resource.key]
+        if stored is None or resource.key in self._base or not self._held[resource.key]:
+            return False
+        return _version(stored) == _version(resource) and is_current(stored, SYNCED)
 
     async def _admit(self, resource: Object, stored: Object | None, declared: Collection[Key]) -> Sequence[str]:
         """Return the messages of a denial, or none. Warnings become notes."""
@@ -213,19 +224,22 @@ class SnowflakePlan:
         await self._scheduler.start([key for key in keys if _is_renamed(self._stored[key], manifests.get(key))])
         await self._scheduler.run(key for key in keys if key not in self._scheduler.outcomes)
 
-    async def _prefetch(self, resources: Collection[Object]) -> None:
-        """Send the queries that the reconciles of some resources will need. The client keeps the results."""
+    async def _prefetch(self, resources: Collection[Object], *, renames: bool) -> None:
+        """Send the queries that the reconciles of some resources will need. The client keeps the results.
+
+        If the plan `renames` an object, they cannot use the listings of details, which have the previous names.
+        """
 
         async def read(resource: Object) -> None:
             if resource.key not in self._is_visible:
-                is_visible = await assumed.read_ahead(self._run, resource, assumed=False)
+                is_visible = await assumed.read_ahead(self._run, resource, assumed=False, use_listings=not renames)
                 # A statement of another resource may have changed the result halfway.
                 if not self._run.snowflake.count:
                     self._is_visible[resource.key] = is_visible
 
         # Each role has its own session. The resources that wait for one must not delay the login of the next.
         by_role = defaultdict[str | None, list[Object]](list)
-        for each in resources:
+        for each in sorted(resources, key=lambda each: rank(each.kind, False)):
             by_role[each.spec.get("useRole")].append(each)
         # With a password, a user has one login at a time, so the roles that most resources wait for go first.
         groups = sorted(by_role.values(), key=len, reverse=True)
@@ -233,6 +247,9 @@ class SnowflakePlan:
         roles = [each for each in resources if issubclass(KINDS[each.kind].spec, RoleSpec)]
         read_grants = partial(self._progress.map, _READING, partial(assumed.read_grants_ahead, self._deps), roles)
         await run_concurrently([read_grants, *reads])
+        # These are reconciled last, so their queries must not use up the rate limit earlier.
+        rules = [each for each in resources if KINDS[each.kind].is_grant_rule]
+        await self._progress.map(_READING, partial(assumed.read_rules_ahead, self._deps), rules)
 
     async def _read_all_ahead(self, keys: Iterable[Key]) -> None:
         await self._progress.map(_READING, self._read_ahead, [each for each in keys if each not in self._is_visible])

@@ -36,11 +36,14 @@ from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide_deletion import check_drop_limit
 from freehold.snowflake.planner.diff import compared_detail_queries, required_detail_queries
 from freehold.snowflake.planner.state import Absence
+from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.secrets import SecretCache
 from freehold_controllers.common.status import READY, SYNCED, is_healthy
 from freehold_controllers.snowflake.dry_run.reconciler import DryRun
 from freehold_controllers.snowflake.managed.context import Dependencies, ManagedResource, as_holder
+from freehold_controllers.snowflake.managed.grants.handler import GrantHandler
+from freehold_controllers.snowflake.managed.handlers.interface import ScopeReads
 from freehold_controllers.snowflake.managed.prepare import resolve_dependencies
 from freehold_controllers.snowflake.managed.resync.check import held_identities
 from freehold_controllers.snowflake.managed.undeclared import RoleSearch
@@ -120,10 +123,10 @@ async def keep_token(deps: Dependencies, resource: Object) -> bool:
     return bool(ended)
 
 
-async def needed_depth(deps: Dependencies, resource: Object) -> Depth:
+async def needed_depth(deps: Dependencies, resource: Object, *, use_listings: bool = True) -> Depth:
     """Return the least depth that shows all that a resource in sync manages. A difference is read deeply."""
     kind, tracked = KINDS[resource.kind], resource.status.get("trackedParameters") or ()
-    if not is_healthy(resource):
+    if not is_healthy(resource) or resource.spec.get("paused"):
         return "deep"
     with suppress(*_LEFT_TO_RECONCILE):
         spec = resource.parsed(kind.spec)
@@ -134,7 +137,7 @@ async def needed_depth(deps: Dependencies, resource: Object) -> Depth:
         if is_in_row and not queries:
             return "shallow"
         if kind.show.parameters and not any(each.startswith("parameters") for each in sources):
-            return "shallow" if await _are_listed_as_recorded(deps, resource, queries) else "details"
+            return "shallow" if use_listings and await _are_listed_as_recorded(deps, resource, queries) else "details"
     return "deep"
 
 
@@ -156,7 +159,7 @@ async def _are_listed_as_recorded(deps: Dependencies, resource: Object, queries:
     return all(await run_concurrently([partial(matches, each) for each in kind.queries if each.name in queries]))
 
 
-async def read_ahead(run: DryRun, resource: Object, *, assumed: bool) -> bool:
+async def read_ahead(run: DryRun, resource: Object, *, assumed: bool, use_listings: bool = True) -> bool:
     """Observe the objects of a resource, so that its reconcile waits for no query. The client must reuse its reads.
 
     With `assumed`, each claim gets the proof for the object that has its name, or is deleted if there is none.
@@ -171,7 +174,7 @@ async def read_ahead(run: DryRun, resource: Object, *, assumed: bool) -> bool:
         managed = ManagedResource(await deps.apply_default_provider(resource), kind, resource.parsed(kind.spec))
         login = await deps.connector.login(resource.key, *managed.provider)
         details = required_detail_queries(kind, managed.spec, managed.tracked or ())
-        depth = await needed_depth(deps, resource)
+        depth = await needed_depth(deps, resource, use_listings=use_listings)
         for identity, claim in await _find_objects(deps, managed):
             client = deps.external_client(managed, login, kind.target_for(identity.name), details)
             if claim is None:
@@ -197,6 +200,18 @@ async def read_grants_ahead(deps: Dependencies, role: Object) -> None:
         for identity, _ in await _find_objects(deps, managed):
             search = await RoleSearch.start(deps, managed, identity.parts)
             await replace(search, not_before=-math.inf).list_grants()
+
+
+async def read_rules_ahead(deps: Dependencies, resource: Object) -> None:
+    """List the objects and the grants of a grant resource in sync, as a resync does. See `read_ahead`."""
+    if not is_healthy(resource) or resource.spec.get("paused"):
+        return
+    with suppress(*_LEFT_TO_RECONCILE):
+        key = resource.key
+        login = (await deps.connector.login(key, *deps.provider_of(resource))).acting_as(resource.spec.get("useRole"))
+        tag = QueryTag(key.kind, key.namespace, key.name, resource.uid)
+        reads = ScopeReads(deps, KINDS[key.kind], login, tag, -math.inf)
+        await GrantHandler.fingerprint(reads, {key: held_identities(deps, key)})
 
 
 async def _find_objects(deps: Dependencies, managed: ManagedResource) -> list[tuple[Identity, Claim | None]]:

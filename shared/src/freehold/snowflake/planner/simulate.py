@@ -46,7 +46,7 @@ def simulate(subject: ReconcileInput, observed: Observation | Absence) -> tuple[
         owned_claim = claim.with_lifecycle(proof=proof, create_attempt=None, intent=None)
         owned_claim = with_tokens_used(owned_claim, subject.tokens.now)
         owned_claim = with_entries_used(owned_claim, subject.kind.alter.one_time_entries(subject.spec))
-        all_fields = frozenset({*subject.tracked, *hashes.field_hashes(subject.kind, subject.spec)})
+        all_fields = frozenset({*subject.tracked, *hashes.field_names(subject.kind, subject.spec)})
         return simulate(with_new_ownership(replace(subject, claim=owned_claim), decision.origin, all_fields), observed)
     if isinstance(decision, Observe | RecordOwnership | ClearIntent):
         raise TypeError(f"unexpected decision {decision} for {subject}, which is already observed and claimed")
@@ -118,7 +118,7 @@ def _diffs_after_create_or_alter(subject: ReconcileInput, before: Observation, u
             predicted[field.name] = False if default is None and isinstance(prop.read(before), bool) else default
         remaining.add(field.name)
     tracked = {
-        *hashes.field_hashes(kind, spec),
+        *hashes.field_names(kind, spec),
         *statements.tracked_after_create_or_alter(update.diffs, subject.tracked),
     }
     for each in diff.diff_fields(kind, spec, before, tracked, predicted=predicted):

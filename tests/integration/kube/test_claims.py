@@ -87,6 +87,13 @@ async def test_every_identity_round_trips(kube: KubeClient, namespace: str, name
     assert [each.name for each in await store.list_by_holder(holder(namespace))] == [identity.hash]
 
 
+async def test_updated_claim_has_no_managed_fields(kube: KubeClient, namespace: str) -> None:
+    store = ClaimStore(kube, resolve_holder)
+    claim = await store.create(new_claim(Identity(f"R.{namespace}", "X", Name(("A",))), "ACME.PROD", holder(namespace)))
+    await store.touch(claim)
+    assert "managedFields" not in (await kube.get(CLAIM.path, claim.name)).metadata
+
+
 async def test_claim_identity_is_immutable(kube: KubeClient, namespace: str) -> None:
     store = ClaimStore(kube, resolve_holder)
     one, other = (Identity(f"R.{namespace}", "X", Name((name,))) for name in ("A", "B"))

@@ -12,6 +12,7 @@ import pytest
 from freehold.api.annotations import ABANDON
 from freehold.kube.objects import LAST_APPLIED_ANNOTATION, Key, Object
 from freehold_cli.manifests import apply_manifest
+from freehold_cli.plan.cluster import is_stored
 from freehold_cli.plan.output import PlanAction
 from tests.harness.fakes.estate import Estate
 
@@ -203,3 +204,21 @@ def test_annotation_that_leaves_a_manifest_is_removed(
     stored = Object({"metadata": {"annotations": {ABANDON: "true", **annotations}, "managedFields": managers}})
     applied = apply_manifest({"kind": "Table", "metadata": {"name": "t", "namespace": "n"}}, stored)
     assert (ABANDON in applied.annotations) is stays
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        ({}, True),
+        ({"spec": {"name": "D", "transient": 1}}, False),
+        ({"spec": {"name": "D"}}, False),
+        ({"spec": {"transient": True}}, False),
+        ({"metadata": {"name": "d", "labels": {"a": "not valid"}}}, False),
+        ({"specs": {}}, False),
+    ],
+)
+def test_schema_check_is_skipped_only_for_a_stored_manifest(change: dict[str, Any], expected: bool) -> None:
+    spec = {"name": "D", "transient": True}
+    manifest = {"kind": "Database", "metadata": {"name": "d"}, "spec": spec}
+    stored = Object({**manifest, "metadata": {"name": "d", "uid": "1"}, "spec": {**spec, "paused": False}})
+    assert is_stored(manifest | change, stored) is expected

@@ -264,6 +264,25 @@ async def test_reads_do_not_wait_for_the_order_of_foreign_keys(action: PlanActio
     assert round_trips <= len(times) / MAX_CONCURRENT_RESOURCES + 8, (round_trips, len(times))
 
 
+async def test_reads_after_a_rename_do_not_wait_for_the_order_of_foreign_keys() -> None:
+    specs, role = dict(list(tables_with_foreign_keys().items())[:44]), Key("AccountRole", "n", "a")
+    await apply(estate := new_estate(), specs | {role: {"name": "A"}})
+    times = set[int]()
+
+    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
+        if statement.text.startswith("DESCRIBE TABLE"):
+            times.add(round(monotonic() / 5))
+        await asyncio.sleep(5)
+        return await connection.execute(statement, tag)
+
+    def new_client(_installation: str, **options: Any) -> InterceptedClient:
+        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
+
+    plan = await estate.whole_plan(specs | {role: {"name": "B", "previousName": "A"}}, new_client)
+    assert [each.resource for each in plan.entries if each.statements] == [role]
+    assert 0 < len(times) <= 8
+
+
 async def test_plan_uses_the_rate_limit_and_stays_within_it() -> None:
     specs = {
         Key("Database", "n", f"d{each}"): {"name": f"D{each}", "maxDataExtensionTimeInDays": 3} for each in range(200)

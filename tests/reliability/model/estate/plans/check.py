@@ -127,8 +127,8 @@ class PlanCheck:
 
     def _check_with_base(self, manifests: Manifests, base: Manifests, expected: Result) -> None:
         variants: dict[str, dict[str, Any]] = {"with --base": {}}
-        # Only the cluster knows of the objects that no base manifest declares.
-        if not any("released" in each.spec for each in self._env.users.claims):
+        # Only the cluster knows of the objects that no base manifest declares, and that an old name is still reserved.
+        if not any(each.spec.keys() & {"released", "pointer"} for each in self._env.users.claims):
             variants["without a cluster"] = {"cluster": False, "connection": SETTINGS}
         for name, options in variants.items():
             planned = self._plan(manifests, base=[*self._settings(), *base.values()], **options)

@@ -8,6 +8,7 @@ the plan must deny exactly the resources that the webhook denies or that end blo
 from __future__ import annotations
 
 import random
+import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -184,7 +185,7 @@ class PlanCheck:
         differing -= {each for each in differing - executed if not each.is_made} - kept
         if differing and not result.rejected:
             self._fail("the plan", planned, f"has effects that differ from its statements: {sorted(differing)}")
-        return result
+        return replace(result, rejected=_without_consequences(result.rejected))
 
     def _apply(self, manifests: Manifests, order: Sequence[Key], trace: Callable[[str], None] | None = None) -> Result:
         with Replica.of(self._env, self._account) as replica:
@@ -224,6 +225,12 @@ class PlanCheck:
         for each in (each for each in planned.entries if each.is_notable):
             self._trace(f"    plan: {each.title}: {each.reason} {list(each.statements)}")
         raise AssertionError(f"{subject} {difference}")
+
+
+def _without_consequences(rejected: set[str]) -> set[str]:
+    """Omit the statements on an object whose CREATE fails, as for a login name in use. Their resources wait for it."""
+    creates = {each: match[1] for each in rejected if (match := re.match(r"CREATE [A-Z ]+(\S+)", each))}
+    return {each for each in rejected if each in creates or set(each.split()).isdisjoint(creates.values())}
 
 
 def _is_pending(resource: Object) -> bool:

@@ -172,6 +172,10 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.OWNED_BY_ANOTHER_ROLE: lambda state: state.foreign_owned,
     Reason.OBSERVE_ONLY: lambda state: state.object_ is None or state.foreign_owned,
     Reason.RECONCILE_PAUSED: lambda state: common_spec(state.resource).paused,
+    Reason.VALIDATION_FAILED: lambda state: (
+        state.resource.kind == "AccountRole"
+        and common_spec(state.resource).management_policies.replaced_policy == "Follow"
+    ),
     Reason.IDENTITY_CHANGED: lambda state: any(
         holder_of(each) == state.resource.key and each != state.claim for each in state.claims
     ),

@@ -19,7 +19,7 @@ from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT
 from freehold_cli.importers.reader import Progress
 from freehold_cli.plan.order import MAX_CONCURRENT_RESOURCES
-from freehold_cli.plan.output import PlanAction
+from freehold_cli.plan.output import PlanAction, PlanEntry
 from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
 from tests.harness.fakes.estate import Estate
 
@@ -49,6 +49,23 @@ async def count_calls(estate: Estate, specs: Specs, expected: PlanAction) -> int
         entries = await estate.plan(specs, prune=True)
     assert {each.action for each in entries} == {expected}, {each.reason for each in entries}
     return sum(each.callcount for each in profile.getstats())
+
+
+async def trace_plan(
+    estate: Estate, specs: Specs, latency: float = 0
+) -> tuple[Sequence[PlanEntry], list[tuple[float, str]]]:
+    """Return the entries of a plan, and the time and text of its statements. Each takes `latency` virtual seconds."""
+    sent: list[tuple[float, str]] = []
+
+    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
+        sent.append((monotonic(), statement.text))
+        await asyncio.sleep(latency)
+        return await connection.execute(statement, tag)
+
+    def new_client(_installation: str, **options: Any) -> InterceptedClient:
+        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
+
+    return (await estate.whole_plan(specs, new_client)).entries, sent
 
 
 def role_access(estate: Estate, count: int) -> Specs:
@@ -99,7 +116,7 @@ async def test_work_is_linear_in_the_number_of_creations_and_drops() -> None:
 
 
 async def test_parameters_are_read_only_for_a_resource_that_manages_one() -> None:
-    estate, sent = new_estate(), list[str]()
+    estate = new_estate()
     specs: Specs = {
         Key("Database", "n", "d"): {"name": "D"},
         Key("Schema", "n", "plain"): {"name": "PLAIN", "databaseName": "D", "comment": "ours"},
@@ -109,20 +126,12 @@ async def test_parameters_are_read_only_for_a_resource_that_manages_one() -> Non
     estate.sql("ALTER SCHEMA D.PLAIN SET COMMENT = 'theirs'", "R")
     estate.sql("ALTER SCHEMA D.TUNED SET MAX_DATA_EXTENSION_TIME_IN_DAYS = 1", "R")
 
-    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
-        sent.append(statement.text)
-        return await connection.execute(statement, tag)
-
-    def new_client(_installation: str, **options: Any) -> InterceptedClient:
-        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
-
-    entries = (await estate.whole_plan(specs, new_client)).entries
+    entries, sent = await trace_plan(estate, specs)
     assert {each.resource.name for each in entries if each.statements} == {"plain", "tuned"}
-    assert 'SHOW PARAMETERS IN SCHEMA "D"."TUNED"' in sent
+    assert 'SHOW PARAMETERS IN SCHEMA "D"."TUNED"' in [text for _, text in sent]
     estate.sql("ALTER SCHEMA D.PLAIN SET COMMENT = 'ours'", "R")
-    sent.clear()
-    await estate.whole_plan(specs, new_client)
-    assert 'SHOW PARAMETERS IN SCHEMA "D"."PLAIN"' not in sent
+    _, sent = await trace_plan(estate, specs)
+    assert 'SHOW PARAMETERS IN SCHEMA "D"."PLAIN"' not in [text for _, text in sent]
 
 
 async def test_parameters_of_a_table_are_read_only_after_its_columns_differ() -> None:
@@ -233,19 +242,9 @@ def tables_with_foreign_keys() -> Specs:
 
 async def send_times(estate: Estate, specs: Specs, expected: PlanAction, latency: float) -> list[float]:
     """Return the virtual time at which a plan sends each statement, if each one takes `latency` seconds."""
-    times: list[float] = []
-
-    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
-        times.append(monotonic())
-        await asyncio.sleep(latency)
-        return await connection.execute(statement, tag)
-
-    def new_client(_installation: str, **options: Any) -> InterceptedClient:
-        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
-
-    entries = (await estate.whole_plan(specs, new_client)).entries
+    entries, sent = await trace_plan(estate, specs, latency)
     assert {each.action for each in entries} == {expected}, {each.reason for each in entries}
-    return times
+    return [time for time, _ in sent]
 
 
 @pytest.mark.parametrize(
@@ -267,19 +266,9 @@ async def test_reads_do_not_wait_for_the_order_of_foreign_keys(action: PlanActio
 async def test_reads_after_a_rename_do_not_wait_for_the_order_of_foreign_keys() -> None:
     specs, role = dict(list(tables_with_foreign_keys().items())[:44]), Key("AccountRole", "n", "a")
     await apply(estate := new_estate(), specs | {role: {"name": "A"}})
-    times = set[int]()
-
-    async def execute(connection: SqlConnection, statement: Sql, tag: str) -> StatementResult:
-        if statement.text.startswith("DESCRIBE TABLE"):
-            times.add(round(monotonic() / 5))
-        await asyncio.sleep(5)
-        return await connection.execute(statement, tag)
-
-    def new_client(_installation: str, **options: Any) -> InterceptedClient:
-        return InterceptedClient(estate, execute, monotonic, options["rate_limiter"])
-
-    plan = await estate.whole_plan(specs | {role: {"name": "B", "previousName": "A"}}, new_client)
-    assert [each.resource for each in plan.entries if each.statements] == [role]
+    entries, sent = await trace_plan(estate, specs | {role: {"name": "B", "previousName": "A"}}, latency=5)
+    times = {round(time / 5) for time, text in sent if text.startswith("DESCRIBE TABLE")}
+    assert [each.resource for each in entries if each.statements] == [role]
     assert 0 < len(times) <= 8
 
 

@@ -88,9 +88,6 @@ class RecordedRows:
         self.queries.append(query.text)
         return [{"name": each} for each in self.users] if query.text.startswith("SHOW USERS") else self.rows
 
-    async def list_rows(self, query: Sql, _not_before: float) -> Sequence[Row]:
-        return await self.query(query)
-
     async def read_grants(self, rule: Binding, *, by_grantee: bool | None = None) -> GranteeGrants:
         """Read the rows as the grant engine does. By default, they are a grantee's listing if they name objects."""
         if by_grantee is None:

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping
-from collections.abc import Set as AbstractSet
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping
 from sys import intern
 from typing import Any, NamedTuple, TypeVar
 
@@ -14,6 +13,7 @@ from freehold.base.identity import Binding, Identity, Name, containers_of
 from freehold.claims.model import ClaimSpec, Holder
 from freehold.claims.renames import NameChange, followed_objects
 from freehold.kube.objects import Key, Object
+from freehold_controllers.common.compact_sets import CompactSet, with_member, without_member
 
 _K = TypeVar("_K")
 _E = TypeVar("_E")
@@ -48,7 +48,7 @@ class ClaimIndex:
         self._by_container: defaultdict[_ContainerKey, dict[str, tuple[Identity, Key | None]]] = defaultdict(dict)
         self._by_holder: defaultdict[_HolderKey, dict[str, bool]] = defaultdict(dict)
         self._by_grantee: defaultdict[tuple[str, bool], dict[Identity, Key]] = defaultdict(dict)
-        self._reservations: dict[_HolderKey, set[str]] = {}
+        self._reservations: dict[_HolderKey, CompactSet[str]] = {}
         self._followers: dict[str, Follower] = {}
         self._by_followed: defaultdict[Identity, dict[str, Follower]] = defaultdict(dict)
         self._renames: dict[Identity, ClaimSpec] = {}
@@ -56,7 +56,7 @@ class ClaimIndex:
         self._former: dict[str, Identity] = {}
         self._unverified: set[str] = set()
         self._identities: dict[str, Identity] = {}
-        self._by_selector: dict[_Selector, set[str]] = {}
+        self._by_selector: dict[_Selector, CompactSet[str]] = {}
 
     def __contains__(self, name: str) -> bool:
         return name in self._identities
@@ -134,7 +134,8 @@ class ClaimIndex:
         """Return the claims that record the time of a grantee under another name, or also that of an object."""
 
         def recording(time: int) -> set[str]:
-            return self._by_selector.get(("recorded", grant.account, time), set())
+            names = self._by_selector.get(("recorded", grant.account, time), ())
+            return names if isinstance(names, set) else set(names)
 
         renamed = recording(grantee).difference(self.select_by_grantee(grant, bulk_only=False) or ())
         return renamed.union(*(recording(grantee) & recording(each) for each in objects))
@@ -180,7 +181,7 @@ class ClaimIndex:
         return self._by_holder
 
     @property
-    def reservations(self) -> Mapping[_HolderKey, AbstractSet[str]]:
+    def reservations(self) -> Mapping[_HolderKey, Collection[str]]:
         """Names of the reservations by holder key."""
         return self._reservations
 
@@ -289,14 +290,11 @@ class ClaimIndex:
                 yield name, identity, holder
 
 
-def _set_member(index: dict[_K, set[str]], key: _K, name: str, *, exists: bool) -> None:
+def _set_member(index: dict[_K, CompactSet[str]], key: _K, name: str, *, exists: bool) -> None:
     """Add a name to the set of a key, or remove it. No empty set is kept."""
-    names = index.setdefault(key, set())
-    if exists:
-        names.add(name)
-    else:
-        names.discard(name)
-    if not names:
+    names = index.get(key, ())
+    index[key] = with_member(names, name) if exists else without_member(names, name)
+    if not index[key]:
         del index[key]
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from freehold.api.annotations import (
     ABANDON_DEPENDENTS,
@@ -20,6 +20,7 @@ from freehold.base.clock import monotonic
 from freehold.claims.model import CLAIM
 from freehold.kube.conditions import get_conditions, is_applied
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
+from freehold_controllers.common.compact_sets import CompactSet, with_member, without_member
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import NAMESPACE_ANNOTATIONS, ReconcileRequest
 
@@ -31,12 +32,12 @@ _CLAIM_FIELDS = ("access", "released", "rename", "pointer", "previousName", "pre
 """Fields of a claim, other than its holder, that affect its dependents."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class _Dependency:
     """A watched object and its dependents, who all share this one instance."""
 
     key: Key
-    dependents: set[Key] = field(default_factory=set)
+    dependents: CompactSet[Key] = ()
 
 
 class DependencyTracker:
@@ -61,7 +62,7 @@ class DependencyTracker:
         if entry is None:
             entry = self._by_dependency[dependency] = _Dependency(dependency)
         if key not in entry.dependents:
-            entry.dependents.add(key)
+            entry.dependents = with_member(entry.dependents, key)
             self._by_dependent.setdefault(key, []).append(entry)
         if any_status_change:
             self._status_watchers.add(key)
@@ -87,7 +88,7 @@ class DependencyTracker:
         self._status_watchers.discard(key)
         self._namespace_watchers.get(key.namespace, set()).discard(key)
         for dependency in self._by_dependent.pop(key, ()):
-            dependency.dependents.remove(key)
+            dependency.dependents = without_member(dependency.dependents, key)
             if not dependency.dependents:
                 del self._by_dependency[dependency.key]
 

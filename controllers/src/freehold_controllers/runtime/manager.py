@@ -60,6 +60,9 @@ _FIRST_PAGE_PAUSE_SECONDS = 2.5
 starting process needs the CPU to list other types, join its peers and log in.
 """
 
+_M_ARENA_MAX = -8
+"""The parameter of mallopt(3) that limits the number of heaps."""
+
 _MEMORY_RELEASE_INTERVAL_SECONDS = 60.0
 
 _MAX_RECONCILED_BYTES, _MAX_RECONCILED_BYTES_PER_NAMESPACE = 6 * 2**20, 2 * 2**20
@@ -359,7 +362,10 @@ def tune_interpreter() -> None:
     # The older generations get lower thresholds, so that their garbage is not kept longer.
     gc.set_threshold(10_000, 2, 2)
     # Each kind and worker has a connection with a 256 KiB buffer, but a TLS record is at most 16 KiB.
-    SSLProtocol.max_size = 32 * 1024
+    SSLProtocol.max_size = 17 * 1024
+    # The GNU C library gives threads their own heaps, each with its own free memory. Python runs one thread at a time.
+    if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):
+        mallopt(_M_ARENA_MAX, 1)
     # Each Secret in use also needs a connection. Container runtimes may set a soft limit of 1,024 files.
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     # macOS starts with 256 files, and reports an unlimited hard limit but accepts only OPEN_MAX.

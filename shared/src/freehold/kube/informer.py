@@ -18,6 +18,7 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, MutableMapping
 from contextlib import aclosing, suppress
 from functools import cached_property, lru_cache
+from sys import intern
 from types import MappingProxyType
 from typing import NamedTuple, NoReturn
 
@@ -383,7 +384,7 @@ class Reflector:
                 await asyncio.sleep(0)
 
     def _put(self, after: Object) -> None:
-        key = (after.namespace, after.name)
+        key = (intern(after.namespace), after.name)
         before = self._objects.get(key)
         if before is None or before.resource_version != after.resource_version:
             self._objects[key] = after

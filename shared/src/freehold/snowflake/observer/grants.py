@@ -147,7 +147,7 @@ async def overriding_schemas(observer: Observer, not_before: float, max_age: flo
 
     Any schema-level future grant on the same object type takes precedence, regardless of privilege and role (future
     grants, "Considerations", in the Snowflake documentation). Other targets are not queried. All future grants of a
-    database share the listings, as `Observer.list_rows` describes.
+    database share the listings, as `SnowflakeClient.list_rows` describes.
     """
     future = bindings.parse_database_future_grant(observer.target.binding) if observer.target.binding else None
     if future is None or future[0] == "SCHEMAS":

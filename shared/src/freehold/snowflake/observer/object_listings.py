@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import math
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -217,8 +216,8 @@ def is_unusable(error: SnowflakeError | InvalidName) -> bool:
     return not isinstance(error, LoginFailed) and (is_answer or error.number == STATEMENT_TIMED_OUT)
 
 
-async def list_objects(observer: Observer, scope: ObjectScope, not_before: float = math.inf) -> dict[Name, Row]:
-    """Return the visible objects of the scope's type in its container. Rows read after `not_before` are acceptable.
+async def list_objects(observer: Observer, scope: ObjectScope) -> dict[Name, Row]:
+    """Return the visible objects of the scope's type in its container.
 
     Raises:
         TruncatedResult: The objects cannot be listed completely.
@@ -231,7 +230,7 @@ async def list_objects(observer: Observer, scope: ObjectScope, not_before: float
     objects: dict[Name, Row] = {}
     while True:
         try:
-            rows, before = await observer.list_rows(query, not_before), len(objects)
+            rows, before = await observer.query(query), len(objects)
         except SnowflakeError as error:
             # Snowflake's message does not name the container.
             if error.number in NOT_VISIBLE_NUMBERS:
@@ -248,8 +247,8 @@ async def list_objects(observer: Observer, scope: ObjectScope, not_before: float
             raise TruncatedResult(message, error_class=ErrorClass.TERMINAL)
         query = sql.sql("{first} FROM {last}", first=first, last=sql.literal(str(rows[-1]["name"])))
     # Rows are sorted by name only within a schema.
-    schemas = await list_objects(observer, replace(scope, type=LISTED_TYPES["SCHEMA"]), not_before)
-    reads = [partial(list_objects, observer, replace(scope, container=each.parts), not_before) for each in schemas]
+    schemas = await list_objects(observer, replace(scope, type=LISTED_TYPES["SCHEMA"]))
+    reads = [partial(list_objects, observer, replace(scope, container=each.parts)) for each in schemas]
     return {name: row for each in await run_concurrently(reads) for name, row in each.items()}
 
 

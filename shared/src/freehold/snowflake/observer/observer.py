@@ -219,14 +219,10 @@ class Observer:
         """Run a query and return its rows."""
         return await self.snowflake.query(self.settings, query, self.tag)
 
-    async def list_rows(self, query: Sql, not_before: float, max_age: float = 0) -> Sequence[Row]:
-        """Return the rows of a SHOW with a `name` column, read after `not_before` or in the last `max_age` seconds."""
-        return await self.snowflake.list_rows(self.settings, query, not_before, max_age)
-
     async def list_if_visible(self, query: Sql, not_before: float, max_age: float = 0) -> Sequence[Row]:
-        """Like `list_rows`, but return no rows if the container is absent or invisible."""
+        """Like `SnowflakeClient.list_rows`, but return no rows if the container is absent or invisible."""
         try:
-            return await self.list_rows(query, not_before, max_age)
+            return await self.snowflake.list_rows(self.settings, query, not_before, max_age)
         except SnowflakeError as error:
             if error.number not in NOT_VISIBLE_NUMBERS:
                 raise

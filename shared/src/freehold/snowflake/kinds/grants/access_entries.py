@@ -108,6 +108,11 @@ class Inventory:
         return grant.type == object_type and name not in self.skipped.get(object_type, ())
 
 
+@lru_cache(maxsize=1024)  # thousands of selectors share a result
+def _by_shown_name(privileges: tuple[str, ...]) -> Mapping[str, str]:
+    return {shown: each for each in privileges for shown in (*show_grants_names(each), each)}
+
+
 @dataclass(frozen=True)
 class Selector:
     """Privileges on the objects of one type that match a name or pattern.
@@ -153,7 +158,7 @@ class Selector:
     @cached_property
     def shown_privileges(self) -> Mapping[str, str]:
         """The privileges by each name under which SHOW GRANTS may list them."""
-        return {shown: each for each in self.privileges for shown in (*show_grants_names(each), each)}
+        return _by_shown_name(self.privileges)
 
     @cached_property
     def future_depths(self) -> tuple[int, ...]:

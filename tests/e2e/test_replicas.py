@@ -1,4 +1,4 @@
-"""Controller pods are scaled and isolated while resources are applied. The emulator's journal is then verified."""
+"""Controller pods are scaled, isolated and combined while resources are applied. The journal is then verified."""
 
 from __future__ import annotations
 
@@ -53,20 +53,26 @@ def demo() -> Iterator[SnowflakeDemo]:
         yield demo
 
 
-@pytest.fixture(scope="module")
-def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
-    """One replica of each controller on the first node. Additional replicas are scheduled on the second."""
-    schema = {
+def install(demo: SnowflakeDemo, *, combined: bool) -> None:
+    """Install or upgrade the chart, and wait for its pods."""
+    pod = {
         "extraArgs": ["--lease-duration=9", "--statement-timeout=5"],
         # Prevent eviction, so that the same process reconnects.
         "tolerations": [{"operator": "Exists", "effect": "NoExecute"}],
     }
+    deployment = "account" if combined else "schema"
     demo.run(
-        f"helm install freehold charts/freehold {WAIT} --create-namespace --wait --hide-notes"
+        f"helm upgrade --install freehold charts/freehold {WAIT} --create-namespace --wait --hide-notes"
         f" --set image.registry=registry.example --set allowedHosts={{{demo.account.host}}}"
-        f" --set webhook.enabled=false --set secretNames={{replicas}} --set-json 'schema={json.dumps(schema)}'"
-        " --set enabledKinds={Sequence}"
+        f" --set webhook.enabled=false --set secretNames={{replicas}} --set-json '{deployment}={json.dumps(pod)}'"
+        f" --set enabledKinds={{Sequence}} --set controllers.combined={json.dumps(combined)}"
     )
+
+
+@pytest.fixture(scope="module")
+def installed(demo: SnowflakeDemo) -> Iterator[SnowflakeDemo]:
+    """One replica of each controller on the first node. Additional replicas are scheduled on the second."""
+    install(demo, combined=False)
     demo.run(f"kubectl create secret generic replicas --namespace {SYSTEM_NAMESPACE} --from-file=private_key.pem")
     provider = yaml.safe_load((demo.folder / "providerconfig.yaml").read_text())
     provider["spec"]["credentials"]["secretRef"]["name"] = "replicas"
@@ -131,6 +137,18 @@ class Replicas:
         line = f"kubectl scale deployment/{CONTROLLER} --namespace {SYSTEM_NAMESPACE} --replicas={count}"
         await asyncio.to_thread(self.demo.run, line)
 
+    async def set_combined(self, *, combined: bool) -> None:
+        """Upgrade the release, and wait until the pod that it names for the schema controller has created an object."""
+        await asyncio.to_thread(install, self.demo, combined=combined)
+        deployment = "freehold-account" if combined else CONTROLLER
+
+        async def has_taken_over() -> bool:
+            owners = latest_assignment(self.history, CONTROLLER).owners.values()
+            return {each.replica.startswith(deployment) for each in owners} == {True}
+
+        await eventually(has_taken_over, TIMEOUT_SECONDS, f"{deployment} to hold the shards", every=0.5)
+        await self.wait_until_working(1)
+
     async def set_rate_limit(self, rate_limit: object) -> None:
         await self.kube.patch(PROVIDER_CONFIG.path, "default", SYSTEM_NAMESPACE, {"spec": {"rateLimit": rate_limit}})
 
@@ -193,4 +211,11 @@ async def test_isolated_node_stops_sending_and_rejoins(replicas: Replicas, allow
             await replicas.set_rate_limit(HIGH_RATE_LIMIT)
             await replicas.wait_until_working(1)
         await replicas.wait_until_working(2)
+    replicas.verify_journal()
+
+
+async def test_controllers_can_be_combined_and_separated_while_they_work(replicas: Replicas) -> None:
+    async with replicas.under_load():
+        await replicas.set_combined(combined=True)
+        await replicas.set_combined(combined=False)
     replicas.verify_journal()

@@ -145,7 +145,35 @@ async def test_off_boarding_names_the_missed_role_and_the_undeclared_one(
     assert {each["role"] for each in estate.sql("SHOW GRANTS TO USER JANE")} == {"ACCOUNTADMIN", "TEAM"}
     (event,) = (message for reason, message in estate.events if reason == "Released")
     assert 'It still has 1 role that no resource declares: "ACCOUNTADMIN".' in event
-    assert '"TEAM"' in event.rpartition("Other resources manage")[2]
+    assert '"TEAM" only while other resources declare that.' in event
+
+
+async def test_off_boarding_counts_direct_privileges(estate: Estate) -> None:
+    await commit(estate, {JANE: {"name": "JANE", "managementPolicies": {"adoptionPolicy": "adopt"}}})
+    estate.sql('GRANT SELECT, INSERT ON TABLE D."raw".T TO USER JANE')
+    plan = await estate.whole_plan({TEAM: {"roleName": "TEAM"}}, prune=True)
+    assert plan.access[0].summary.endswith("2 direct privileges")
+    await commit(estate, {})
+    assert estate.events[-1][1].endswith('It still has 2 direct privileges. Run SHOW GRANTS TO USER "JANE".')
+
+
+async def test_first_member_of_an_empty_role_access_reports_no_removal(estate: Estate) -> None:
+    estate.sql("CREATE USER EVE", "R")
+    await commit(estate, {TEAM: {"roleName": "TEAM", "members": {"users": []}}})
+    await commit(estate, {TEAM: {"roleName": "TEAM", "members": {"users": ["EVE"]}}})
+    assert [each["role"] for each in estate.sql("SHOW GRANTS TO USER EVE")] == ["TEAM"]
+    assert "Released" not in dict(estate.events)
+
+
+@pytest.mark.parametrize("options", [(), ("--role=FREEHOLD_REPORT",)])
+def test_access_of_the_role_for_reports_is_imported_only_on_request(
+    estate: Estate, tmp_path: Path, options: tuple[str, ...]
+) -> None:
+    estate.sql("CREATE ROLE FREEHOLD_REPORT")
+    estate.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE FREEHOLD_REPORT")
+    estate.sql("GRANT ROLE FREEHOLD_REPORT TO USER JANE")
+    run_cli(estate, "import", f"--out={tmp_path / 'again'}", *options, provider_role="R")
+    assert ("FREEHOLD_REPORT" in str(specs_of(tmp_path / "again"))) is bool(options)
 
 
 async def test_event_only_counts_the_roles_that_the_namespace_may_not_name(estate: Estate) -> None:

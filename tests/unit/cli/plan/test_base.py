@@ -332,3 +332,17 @@ async def test_grant_waits_for_a_grantee_in_the_same_commit(estate: Estate) -> N
     estate.sql("CREATE ROLE NEW")
     planned = await plan(changed(assignment, role), estate=estate)
     assert [each.action for each in planned.entries] == [PlanAction.DENY] * 2
+
+
+async def test_restored_user_needs_adoption_and_approval_without_a_cluster(estate: Estate) -> None:
+    estate.sql("CREATE USER EVE DISABLED = TRUE", "R")
+    for each in ("CREATE ROLE P", "GRANT RESOLVE ALL ON ACCOUNT TO ROLE P", "GRANT ROLE ACCOUNTADMIN TO USER EVE"):
+        estate.sql(each)
+    estate.role = "P"
+    user = manifest("User", "eve", name="EVE", disabled=False, useRole="R")
+    request = PlanRequest([user], LoginPolicy(SNOWFLAKE_HOSTS), base=[], connection=replace(CONNECTION, role="P"))
+    assert Review(await plan_request(request, None)).headline == "1 denied"
+    adopted = edited(user, managementPolicies={"adoptionPolicy": "adopt"})
+    planned = await plan_request(replace(request, manifests=[adopted]), None)
+    assert Review(planned).headline == "1 to adopt; some effects are not known"
+    assert Risk.GAINS_ACCESS in Review(planned).unknowns[0].risks

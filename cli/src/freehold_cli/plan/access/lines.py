@@ -10,7 +10,7 @@ from typing import NamedTuple
 from freehold.base.text import format_names
 from freehold.snowflake.access.comparison import AddedGrant, find_additions
 from freehold.snowflake.access.graph import AccessGraph, Principals, describe_container
-from freehold.snowflake.access.held import PUBLIC, Principal
+from freehold.snowflake.access.held import PUBLIC, Principal, describe_direct_privileges
 from freehold_cli.plan.access.phrases import Phrase, Rank, Verb, describe
 from freehold_cli.plan.output import AccessChange, Risk
 
@@ -114,8 +114,11 @@ class _Lines:
 
 
 def _describe_disabled(user: Principal, graph: AccessGraph) -> str:
-    if roles := sorted(each.name for each in graph.roles_of(user) if each != PUBLIC):
-        return f"is disabled, but is still granted {format_names(roles, limit=None)}"
+    granted = sorted(each.name for each in graph.roles_of(user) if each != PUBLIC)
+    if direct := describe_direct_privileges(graph.grants_to(user)):
+        granted.append(direct)
+    if granted:
+        return f"is disabled, but is still granted {format_names(granted, limit=None)}"
     return "is disabled"
 
 

@@ -102,7 +102,7 @@ class Review:
         changes = [f"{counts[each]} to {each.value}" for each in PlanAction if counts[each] and each.is_change]
         parts = [", ".join(filter(None, risks)), ", ".join(changes)]
         partly = sum(bool(each.statements) for each in self.denied)
-        if not (changes or partly):
+        if not (changes or self.denied):
             parts.append("no changes")
         if retained := sum(each.is_retained for each in self.plan.entries):
             parts.append(f"{retained} deleted, but retained in Snowflake")

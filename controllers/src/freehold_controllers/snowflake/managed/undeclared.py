@@ -13,7 +13,7 @@ from freehold.base.text import pluralize
 from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.claims.store import parse_claim
 from freehold.kube.objects import Object
-from freehold.snowflake.access.held import Principal, parse_held
+from freehold.snowflake.access.held import Principal, describe_direct_privileges, parse_held
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.common.grant_rows import show_grants_to
 from freehold.snowflake.kinds.grants.access_grants import Grantee
@@ -143,9 +143,9 @@ async def find_drop_blocker(deps: Dependencies, managed: ManagedResource, parts:
 
 
 async def describe_roles(deps: Dependencies, managed: ManagedResource, client: ExternalClient, user: Identity) -> str:
-    """Return sentences that list the roles of the client's user, whose claim has this identity.
+    """Return sentences that list the roles of the client's user, and count its direct privileges.
 
-    A failed listing is reported in them, so that it does not hold up the deletion.
+    `user` is the identity of its claim. A failed listing is reported too, so that it does not hold up the deletion.
     """
     # The claims are read first. Otherwise a role that is revoked meanwhile would count as undeclared.
     followers = (each for each in deps.claim_index.followers_of(user).values() if not each.released)
@@ -156,14 +156,17 @@ async def describe_roles(deps: Dependencies, managed: ManagedResource, client: E
         rows = await client.query(query)
     except SnowflakeError:
         return f"Its roles could not be listed. Run {query.text}."
-    roles = {role for row in rows if (role := parse_held(grantee, row).granted_role)}
+    grants = [parse_held(grantee, row) for row in rows]
+    roles = {role for each in grants if (role := each.granted_role)}
     cluster = ClusterRules(deps.store, deps.getter_for(managed.key), deps.policy, user.account, managed.object)
     may_name, sentences = await cluster.name_filter(), list[str]()
     if others := roles - declared:
         count = pluralize(len(others), "role")
         sentences.append(f"It still has {count} that no resource declares: {_format_roles(others, may_name)}.")
     if claimed := roles & declared:
-        sentences.append(f"Other resources manage its membership in {_format_roles(claimed, may_name)}.")
+        sentences.append(f"It keeps {_format_roles(claimed, may_name)} only while other resources declare that.")
+    if direct := describe_direct_privileges(grants):
+        sentences.append(f"It still has {direct}. Run {query.text}.")
     return " ".join(sentences) or "It has no roles."
 
 

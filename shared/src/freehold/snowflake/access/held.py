@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
 from freehold.base.identity import Name
+from freehold.base.text import pluralize
 from freehold.snowflake.kinds.common.grant_rows import grantee_type_of, is_inherited, is_system_grant
 from freehold.snowflake.kinds.grants.access_grants import (
     OWNERSHIP,
@@ -165,6 +166,12 @@ def parse_future_holder(container: tuple[str, ...], row: Row) -> HeldGrant | Non
 def parse_member(role: Principal, row: Row) -> HeldGrant:
     """Parse a row of SHOW GRANTS OF, which does not show the grant option."""
     return _held(_parse_grantee(role.parts, row), Grant("USAGE", role.type, role.parts), row)
+
+
+def describe_direct_privileges(grants: Iterable[HeldGrant]) -> str:
+    """Return a text such as `2 direct privileges` for the grants to a user, or an empty string if it has only roles."""
+    privileges = {each.grant for each in grants if not (each.granted_role or each.built_in)}
+    return pluralize(len(privileges), "direct privilege") if privileges else ""
 
 
 def parse_disabled(rows: Iterable[Row]) -> set[Principal]:

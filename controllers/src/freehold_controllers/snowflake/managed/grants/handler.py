@@ -337,7 +337,8 @@ class ResourcePlan:
             return None
         remaining = remaining_record(decision, plan.account)
         message = reports.removal_note(decision, plan.account, gone, restorable=remaining is not None)
-        if gone or not rule.record.revoked:
+        # The rule of an empty RoleAccess has no selectors, and never gave access.
+        if rule.selectors and (gone or not rule.record.revoked):
             deps.record_event(removed.managed.object, Reason.REVOKED if gone else Reason.RELEASED, message)
         if remaining is None:
             await handle.release()

@@ -66,6 +66,10 @@ class InjectionChecker:
         old, new = drafts
         if _patterns(old.kind, old.hostile, resources) != _patterns(old.kind, old.benign, resources):
             return
+        # Two resources may get the same hostile name. A list then has it once, and a changed reference needs no ALTER.
+        names = resources.count_names(old.hostile, new.hostile, hostile=True)
+        if names < resources.count_names(old.hostile, new.hostile, hostile=False):
+            return
         hostile = list(_statements(old.kind, old.hostile, new.hostile, resources, hostile=True))
         strings = {**new.strings, **resources.strings}
         for benign_sql, hostile_sql in zip(benign, hostile, strict=True):

@@ -63,9 +63,10 @@ async def test_whole_account_is_adopted_unchanged_by_a_new_cluster(env: Property
     [
         ("ExternalOAuthIntegration", {"allowedRoleRefs": None, "blockedRoles": ["ANALYST"]}),
         ("OAuthIntegrationForCustomClients", {"oauthUseSecondaryRoles": "IMPLICIT"}),
+        ("SCIMIntegration", {"scimClient": "AZURE", "syncPassword": None}),
     ],
 )
-async def test_empty_list_does_not_displace_the_field_that_it_conflicts_with(
+async def test_default_that_conflicts_with_another_field_is_not_imported(
     env: PropertyEnvironment, name: str, fields: dict[str, object]
 ) -> None:
     runner = RoundTripRunner()

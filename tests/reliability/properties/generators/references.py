@@ -10,7 +10,6 @@ from typing import TypeVar
 
 from freehold.api.common import ResourceRef, SecretKeyReference
 from freehold.api.model import Model
-from freehold.base.identifiers import InvalidName
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.property import Target
@@ -54,12 +53,12 @@ class GeneratedResources:
         """
         refs = find_references(spec, NAMESPACE)
         names = {each.field: self._run_resolver(resolve_reference(each, KINDS), hostile) for each in refs}
-        if hostile and len(set(names.values())) < len(names):
-            benign = {self._run_resolver(resolve_reference(each, KINDS), False) for each in refs}
-            # A list has each name once, so the two versions of the statement would differ in length.
-            if len(set(names.values())) < len(benign):
-                raise InvalidName("two resources were generated with the same hostile name")
         return _with_secret_values(with_resolved_names(spec, names))
+
+    def count_names(self, *specs: SnowflakeSpec, hostile: bool) -> int:
+        """Return the number of different names that the references of some specs resolve to."""
+        refs = (each for spec in specs for each in find_references(spec, NAMESPACE))
+        return len({self._run_resolver(resolve_reference(each, KINDS), hostile) for each in refs})
 
     def targets(self, kind: Kind, spec: SnowflakeSpec, *, hostile: bool) -> tuple[Target, ...]:
         """Return the objects or bindings that a spec manages.

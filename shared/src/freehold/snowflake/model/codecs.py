@@ -83,6 +83,10 @@ class Codec:
             return sorted(observed)
         return list(observed) if isinstance(observed, tuple) else observed
 
+    def unchanged(self, desired: Any, _observed: Any, /) -> Any:
+        """Return the canonical value for a statement that must repeat the property. The observed one may be UNKNOWN."""
+        return desired
+
     def matches(self, desired: Any, observed: Any) -> bool:
         """Return True if the observed value satisfies the desired value. Both are canonical."""
         return bool(desired == observed)

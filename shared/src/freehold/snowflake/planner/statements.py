@@ -46,7 +46,7 @@ def build_alter(
             # GRANT cannot replace the owner of future objects (error 003504), the only owner that can be revoked.
             return (Step(kind.build_drop(target, observation.row)), Step(rebind, creates=True))
         return (Step(rebind),)
-    main = _main_steps(kind, target, spec, diffs)
+    main = _main_steps(kind, target, spec, observation, diffs)
     first, last = (build_item_steps(target, diffs, phase) for phase in (Phase.FIRST, Phase.LAST))
     # Several fields may produce the same statement.
     steps = tuple(dict.fromkeys((*first, *main, *last)))
@@ -63,12 +63,14 @@ class _StatementOrder(IntEnum):
     SET = 2
 
 
-def _main_steps(kind: Kind, target: Target, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ...]) -> list[Step]:
+def _main_steps(
+    kind: Kind, target: Target, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
+) -> list[Step]:
     """Build the steps between the first and the last item actions, in the order in which they must be sent."""
     assignments: list[Sql] = []
     resets: list[Sql] = []
     separate: list[tuple[_StatementOrder, Step]] = []
-    for _, group in groupby(_with_companions(kind, spec, diffs), key=lambda diff: diff.field.name):
+    for _, group in groupby(_with_companions(kind, spec, observation, diffs), key=lambda diff: diff.field.name):
         field_diffs = tuple(group)
         diff, prop = field_diffs[0], field_diffs[0].field.property
         if _uses_separate_statements(prop):
@@ -110,7 +112,9 @@ def _assignment(spec: SnowflakeSpec, diff: FieldDiff) -> Sql | None:
     return None if diff.reset and value is None else prop.assignment(value)
 
 
-def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ...]) -> Iterable[FieldDiff]:
+def _with_companions(
+    kind: Kind, spec: SnowflakeSpec, observation: Observation, diffs: tuple[FieldDiff, ...]
+) -> Iterable[FieldDiff]:
     """Yield the diffs in declaration order, adding the fields that must be set together with them."""
     by_field: dict[str, list[FieldDiff]] = {}
     for diff in diffs:
@@ -120,7 +124,8 @@ def _with_companions(kind: Kind, spec: SnowflakeSpec, diffs: tuple[FieldDiff, ..
         if field.attribute in by_field:
             yield from by_field[field.attribute]
         elif field.name in needed and (value := field.value(spec)) is not None:
-            desired = field.property.codec.canonical(value)
+            codec = field.property.codec
+            desired = codec.unchanged(codec.canonical(value), field.property.read(observation))
             yield FieldDiff("", desired, desired, Change.ALTER, field=field)
 
 

@@ -48,6 +48,10 @@ class _UrlCodec(Codec):
     def read(self, raw: object) -> object:
         return str(raw) if raw else UNKNOWN
 
+    def unchanged(self, desired: Any, observed: Any, /) -> Any:
+        # Even an added slash changes the URL, which disables the directory table.
+        return observed if observed is not UNKNOWN and self.matches(desired, observed) else desired
+
     def matches(self, desired: Any, observed: Any) -> bool:
         return bool(desired.rstrip("/") == observed.rstrip("/"))
 

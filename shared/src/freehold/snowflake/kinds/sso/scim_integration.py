@@ -54,6 +54,10 @@ class SCIMIntegrationSpec(IntegrationSpec):
     """Comment on the integration."""
 
 
+def _inapplicable(scim_client: str | None) -> tuple[str, ...]:
+    return ("syncPassword",) if scim_client == "AZURE" else ()
+
+
 SCIM_INTEGRATION = IntegrationKind(
     spec=SCIMIntegrationSpec,
     type=SECURITY_INTEGRATION,
@@ -70,7 +74,7 @@ SCIM_INTEGRATION = IntegrationKind(
         }
     ),
     create=CreateOptions(after_name="TYPE = SCIM"),
-    alter=AlterOptions(inapplicable=lambda spec: ("syncPassword",) if spec.scim_client == "AZURE" else ()),
+    alter=AlterOptions(inapplicable=lambda spec: _inapplicable(spec.scim_client)),
     drop=DISABLE_IF_KEPT,
     adoption=adopts_only(column("type"), lambda type_: type_.startswith("SCIM - "), "SCIM"),
     rules=(
@@ -82,5 +86,7 @@ SCIM_INTEGRATION = IntegrationKind(
             "syncPassword",
         ),
     ),
-    imports=ImportOptions(provisioner="runAsRole"),
+    imports=ImportOptions(
+        provisioner="runAsRole", adjust=lambda _, values: dict.fromkeys(_inapplicable(values.get("scimClient")))
+    ),
 )

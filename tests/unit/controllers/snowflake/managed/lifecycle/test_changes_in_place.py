@@ -102,6 +102,14 @@ async def test_new_url_keeps_an_undeclared_directory_table(rig: ReconcilerRig) -
     ]
 
 
+async def test_new_integration_keeps_the_spelling_of_the_url_and_the_directory_table(rig: ReconcilerRig) -> None:
+    await converge(rig, "ExternalStage", STAGE)
+    rig.sql("ALTER STAGE D.PUBLIC.X SET DIRECTORY = (ENABLE = TRUE)", "R")
+    await converge(rig, "ExternalStage", {**STAGE, "url": "s3://b/old", "storageIntegration": "I"})
+    (row,) = rig.sql("SHOW STAGES IN DATABASE D", "R")
+    assert (row["url"], row["storage_integration"], row["directory_enabled"]) == ("s3://b/old/", "I", "Y")
+
+
 async def test_removing_an_integration_does_not_reset_an_undeclared_file_format(rig: ReconcilerRig) -> None:
     await converge(rig, "ExternalStage", {**STAGE, "storageIntegration": "I"})
     rig.sql("ALTER STAGE D.PUBLIC.X SET FILE_FORMAT = (TYPE = CSV SKIP_HEADER = 1)", "R")

@@ -160,6 +160,7 @@ class Reconciled:
             yield f"when it is recreated, {kind.recreation_cost}"
         for effect in (each for each in self.recorded.effects if isinstance(each, Altered)):
             yield from (f"when {each.name} is changed, {each.cost}" for each in effect.diffs if each.cost)
+            yield from (f"not corrected: {each.message_with_remedy}" for each in effect.update.left)
 
     def _status_notes(self) -> Iterator[str]:
         yield from self.recorded.notes

@@ -787,6 +787,10 @@ imports:
   Snowflake does not return a required value:
     - '(Failover|Replication)Group: Snowflake does not return allowedExternalVolumes'
     - 'IcebergTable: Snowflake does not return metadataFilePath'
+    - 'ExternalStage: directory is left out, .* requires notificationIntegration'
+  a claim of only blanks, commas and quotes is read as none, and the import reports that:
+    - |-
+      ExternalOAuthIntegration: tokenUserMappingClaim has a value .*'tokenUserMappingClaim': \[(?:[ ,'"]|\\[nrt])*\]
   Snowflake prints the sequence of a column without quotes, and the import reports that it cannot read it:
     - "Table: columns is not valid: string on line 1 .*'sequence(Ref)?'"
   the name is invalid, and was not checked because a reference gave it:

@@ -346,3 +346,11 @@ async def test_restored_user_needs_adoption_and_approval_without_a_cluster(estat
     planned = await plan_request(replace(request, manifests=[adopted]), None)
     assert Review(planned).headline == "1 to adopt; some effects are not known"
     assert Risk.GAINS_ACCESS in Review(planned).unknowns[0].risks
+
+
+async def test_update_names_the_drift_that_it_leaves(estate: Estate) -> None:
+    estate.sql("ALTER DATABASE D SET COMMENT = 'manual'", "R")
+    database = edited(DATABASE, dataRetentionTimeInDays=0, managementPolicies={"driftPolicy": "detect-only"})
+    (entry,) = (each for each in (await plan(changed(database), BASE, estate)).entries if each.statements)
+    assert entry.statements == ('ALTER DATABASE "D" SET DATA_RETENTION_TIME_IN_DAYS = 0',)
+    assert 'not corrected: comment is "manual", should be "old"' in entry.notes

@@ -194,9 +194,8 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
             "client.",
             condition="Converging",
         )
-    return Update(
-        to_apply, drift, covers_all_diffs=to_apply == diffs, has_unknown_properties=bool(subject.unknown_properties)
-    )
+    left = tuple(each for each in diffs if each not in to_apply)
+    return Update(to_apply, drift, left, may_redefine=not (left or subject.unknown_properties))
 
 
 def _decide_without_update(

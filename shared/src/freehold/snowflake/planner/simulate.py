@@ -134,9 +134,7 @@ def create_or_alter_statement(
 
     Return None if it is not wanted or would change more than was decided, such as drift that is only reported.
     """
-    preferred = (
-        spec.management_policies.create_or_alter and update.covers_all_diffs and not update.has_unknown_properties
-    )
+    preferred = spec.management_policies.create_or_alter and update.may_redefine
     if not (preferred or statements.requires_create_or_alter(update.diffs)):
         return None
     return statements.build_create_or_alter(kind, target, spec, observation, update.diffs)

@@ -174,15 +174,15 @@ class RecordOwnership:
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """Alter the object. `drift` is the external subset of `diffs`. `covers_all_diffs` means that no diff is left.
+    """Alter the object. `drift` is the external subset of `diffs`. `left` has the diffs that it does not correct.
 
-    With `has_unknown_properties`, CREATE OR ALTER is used only if a diff requires it.
+    Without `may_redefine`, CREATE OR ALTER is used only if a diff requires it.
     """
 
     diffs: tuple[FieldDiff, ...]
     drift: tuple[FieldDiff, ...] = ()
-    covers_all_diffs: bool = False
-    has_unknown_properties: bool = False
+    left: tuple[FieldDiff, ...] = ()
+    may_redefine: bool = False
 
 
 @dataclass(frozen=True, slots=True)

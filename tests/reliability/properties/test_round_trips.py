@@ -42,7 +42,7 @@ async def test_api_integration_is_imported_with_its_oauth_client(env: PropertyEn
     result = await import_account(env, Selection(kinds=frozenset([kind.name])))
     (imported,) = (each for each in result.resources if each.spec["name"] == "OWN_GIT")
     assert imported.spec["apiUserAuthentication"].items() > client.items()
-    assert not any("apiKey" in note for note in imported.notes)
+    assert not any("apiKey" in note or "oauth_grant" in note for note in imported.notes)
     await assert_adopted_unchanged(env, [imported])
 
 

@@ -775,6 +775,7 @@ imports:
     - DynamicTable.columns is added
   another field gave the same value:
     - ExternalTable.fileFormatName is added in .*FORMAT_NAME
+    - ExternalTable.fileFormat is omitted in .*FORMAT_NAME
     - TagAssociation.objectName is added in .*'objectRef'
     - Task.overlapPolicy is added in .*'allowOverlappingExecution'
     - Task.allowOverlappingExecution is omitted in .*'allowOverlappingExecution'. True

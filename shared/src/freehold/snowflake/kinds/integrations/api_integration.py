@@ -31,6 +31,7 @@ from freehold.snowflake.kinds.common.allowed_secrets import (
     validate_allowed_secrets,
 )
 from freehold.snowflake.kinds.common.integrations import (
+    INTEGRATION_COLUMNS,
     IntegrationKind,
     IntegrationSpec,
     adopts_only,
@@ -350,6 +351,8 @@ def _omitted(observation: Observation) -> Iterator[str]:
 
 API_INTEGRATION = IntegrationKind(
     spec=APIIntegrationSpec,
+    # No statement sets the grant type of the OAuth client.
+    irrelevant={*INTEGRATION_COLUMNS, "api_user_authentication.oauth_grant"},
     operation=Operation.MANAGE_EXTERNAL_ACCESS,
     type=integration_type("API"),
     health=Health.unchecked(

@@ -112,11 +112,16 @@ predecessors.
 
 
 def order_steps(
-    target: Target, _observation: Observation, _diffs: tuple[FieldDiff, ...], steps: tuple[Step, ...]
+    target: Target, _observation: Observation, diffs: tuple[FieldDiff, ...], steps: tuple[Step, ...]
 ) -> tuple[Step, ...]:
     """Sort the steps into an order that Snowflake accepts."""
     prefix = f"ALTER TASK {target.name} "
-    return tuple(sorted(steps, key=lambda step: _clause_rank(step.statement.text.removeprefix(prefix))))
+    ordered = sorted(steps, key=lambda step: _clause_rank(step.statement.text.removeprefix(prefix)))
+    if any(_joined_tasks(diffs)) and any(each.name == "overlapPolicy" for each in diffs):
+        # The policy is reset with SET, which Snowflake accepts only while the task is a root.
+        last = tuple(prefix + each for each in ("ADD AFTER", "SET FINALIZE", "RESUME"))
+        ordered.sort(key=lambda step: step.statement.text.startswith(last))
+    return tuple(ordered)
 
 
 def _started_roots(target: Target, rows: Sequence[Row], diffs: Sequence[FieldDiff]) -> list[Target]:

@@ -110,6 +110,15 @@ async def test_new_integration_keeps_the_spelling_of_the_url_and_the_directory_t
     assert (row["url"], row["storage_integration"], row["directory_enabled"]) == ("s3://b/old/", "I", "Y")
 
 
+@pytest.mark.parametrize("link", [{"after": [{"name": "ROOT"}]}, {"finalizeName": "ROOT"}])
+async def test_root_task_with_an_overlap_policy_can_join_a_graph(rig: ReconcilerRig, link: Tree) -> None:
+    rig.sql("CREATE TASK D.PUBLIC.ROOT WAREHOUSE = W SCHEDULE = '1 HOUR' AS SELECT 1", "R")
+    task = {**X, "warehouseName": "W", "sqlStatement": "SELECT 1", "suspend": True}
+    await converge(rig, "Task", {**task, "schedule": "1 HOUR", "overlapPolicy": "ALLOW_ALL_OVERLAP"})
+    await converge(rig, "Task", task | link)
+    assert "ROOT" in str(rig.sql("SHOW TASKS LIKE 'X' IN DATABASE D", "R")[0]["task_relations"])
+
+
 async def test_removing_an_integration_does_not_reset_an_undeclared_file_format(rig: ReconcilerRig) -> None:
     await converge(rig, "ExternalStage", {**STAGE, "storageIntegration": "I"})
     rig.sql("ALTER STAGE D.PUBLIC.X SET FILE_FORMAT = (TYPE = CSV SKIP_HEADER = 1)", "R")

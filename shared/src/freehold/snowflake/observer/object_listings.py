@@ -319,7 +319,9 @@ def _listing(rows: Mapping[Name, Row], selectable: Iterable[Name]) -> Listing:
     flagged = (
         name
         for name, row in rows.items()
-        if str(row.get("type")).startswith("EXTERNAL") or "MANAGED ACCESS" in str(row.get("options"))
+        if str(row.get("type")).startswith("EXTERNAL")
+        or "MANAGED ACCESS" in str(row.get("options"))
+        or row.get("kind") in ("IMPORTED DATABASE", "APPLICATION")
     )
     created = {name: at for name, row in rows.items() if isinstance(at := row.get("created_on"), datetime)}
     return Listing(objects, frozenset(rows) - objects, frozenset(flagged), created)

@@ -79,7 +79,7 @@ def described_arguments(signature: str) -> list[dict[str, str]]:
     A name may be printed without quotes, so it ends at the first space that a known type follows.
     """
     text, start, arguments = signature.strip()[1:-1], 0, []
-    for space in (each.start() for each in re.finditer(" ", text)):
+    for space in (each.start() for each in re.finditer(" (?! )", text)):
         end = _end_of_type(text, space) if space > start else space
         if space > start and (type_ := datatypes.parse_observed(text[space:end])).known:
             arguments.append({"name": written_name(unquote(text[start:space])), "type": type_.short})

@@ -467,8 +467,22 @@ def _give_up(decision: Decision, everyone: Sequence[Selection], account: Account
     for action, grants in ((Action.REVOKE, revoked), (Action.REVOKE_OPTION, options)):
         for grantee, grant in grants:
             selector = selection.grants[grantee, grant]
-            spelled = grant._replace(privilege=selector.shown_privileges[grant.privilege], type=selector.type)
+            spelled = grant._replace(privilege=_privilege_to_revoke(grant, selector, account), type=selector.type)
             decision.steps.add(Step(action, grantee, spelled, _row(account, (grantee, grant)).created_on))
+
+
+def _privilege_to_revoke(grant: Grant, selector: Selector, account: Account) -> str:
+    """Return the name that REVOKE accepts for a listed grant.
+
+    SHOW GRANTS lists IMPORTED PRIVILEGES as USAGE, so a rule can own the grant although it names the wrong one.
+    """
+    if (grant.privilege, grant.type) == ("USAGE", "DATABASE"):
+        databases = account.objects.listing_of(grant.type, grant.parts)
+        if Name(grant.parts) in databases.objects:
+            return grant.privilege
+        if Name(grant.parts) in databases.flagged:
+            return "IMPORTED PRIVILEGES"
+    return selector.shown_privileges[grant.privilege]
 
 
 def _release(

@@ -34,7 +34,7 @@ class Listing:
 
     Attributes:
         objects, skipped: As in `Inventory`. Shared databases and applications are skipped.
-        flagged: The external stages, or the managed access schemas.
+        flagged: The external stages, the managed access schemas, or the databases that take IMPORTED PRIVILEGES.
         created: The `created_on` of the objects that have one.
         complete: False if the objects cannot be listed. Nothing is known about them then.
         requested: The monotonic time at which the listing was requested.

@@ -713,6 +713,18 @@ async def test_rows_that_imported_privileges_imply_are_neither_undeclared_nor_re
     assert (rig.sync_error(key), await rig.undeclared()) == ("", "")
 
 
+@pytest.mark.parametrize(
+    ("database", "right", "wrong"),
+    [("D", "USAGE", "IMPORTED PRIVILEGES"), ("SNOWFLAKE", "IMPORTED PRIVILEGES", "USAGE")],
+)
+async def test_grant_on_a_database_is_revoked_with_the_privilege_that_it_takes(
+    rig: AccessRig, database: str, right: str, wrong: str
+) -> None:
+    for privilege in (right, wrong):
+        await rig.synced({"databases": [{"name": database, "privileges": [privilege]}]})
+    assert await rig.reconcile(rig.access({})) == [f'REVOKE {right} ON DATABASE "{database}" FROM ROLE "READER"']
+
+
 WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "members": {"users": ["JANE"]}}
 
 

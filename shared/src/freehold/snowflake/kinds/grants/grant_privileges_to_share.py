@@ -123,6 +123,8 @@ def _validate(spec: GrantPrivilegesToShareSpec) -> Iterator[str]:
                 f"spec.privileges[{index}]: Freehold cannot observe or revoke REFERENCE_USAGE because SHOW GRANTS does "
                 "not report it; grant it manually"
             )
+        elif privilege == "EVOLVE SCHEMA" and spec.on_all_tables_in_schema:
+            yield f"spec.privileges[{index}]: onAllTablesInSchema supports only SELECT; grant {privilege} with onTable"
         elif privilege not in _SHAREABLE_PRIVILEGES[object_type]:
             supported = " and ".join(_SHAREABLE_PRIVILEGES[object_type])
             yield (

@@ -190,14 +190,15 @@ def canonical_constraint(constraint: Constraint) -> CanonicalConstraint:
 
 
 def duplicate_errors(constraints: Sequence[Constraint]) -> Iterator[str]:
-    """Yield an error for each constraint that repeats the name or the key of an earlier one."""
+    """Yield an error for each constraint that repeats the name, the key or the check of an earlier one."""
     same_name = dict(repeated(each.name for each in constraints))
     same_key = dict(repeated(each.model_dump_json(exclude={"name"}) for each in constraints))
     for index, each in enumerate(constraints):
         if each.name and index in same_name:
             yield f"spec.constraints[{index}].name: duplicate name {each.name}"
-        elif each.columns and index in same_key:
-            yield f"spec.constraints[{index}]: duplicate {each.type} on {', '.join(each.columns)}; remove it"
+        elif index in same_key:
+            subject = ", ".join(each.columns) if each.columns else each.check
+            yield f"spec.constraints[{index}]: duplicate {each.type} on {subject}; remove it"
 
 
 def primary_key_columns(constraints: Iterable[Constraint]) -> Sequence[str]:

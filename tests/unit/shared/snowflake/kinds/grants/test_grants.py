@@ -340,6 +340,7 @@ async def test_row_in_the_listing_of_a_share_matches_only_its_object(row: dict[s
         ({"onDatabase": "D", "privileges": ["USAGE", "SELECT"]}, "privileges[1]: SELECT on a database"),
         ({"onSchema": "D.S", "privileges": ["SELECT"]}, "supported: USAGE"),
         ({"onTable": "D.S.T", "privileges": ["INSERT"]}, "supported: SELECT and EVOLVE SCHEMA"),
+        ({"onAllTablesInSchema": "D.S", "privileges": ["EVOLVE SCHEMA"]}, "supports only SELECT"),
         ({"onTag": "D.S.T", "privileges": ["APPLY"]}, "supported: READ"),
         ({"onFunction": "D.S.F()", "privileges": ["SELECT"]}, "supported: USAGE"),
     ],

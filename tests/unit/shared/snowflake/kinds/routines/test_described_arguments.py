@@ -18,3 +18,7 @@ def test_leading_white_space_may_belong_to_the_first_name(signature: str, name: 
 def test_a_name_is_quoted_only_if_it_then_fits_in_a_spec(length: int, quotes: str) -> None:
     name = "é" * length
     assert described_arguments(f"({name} DATE)") == [{"name": f"{quotes}{name}{quotes}", "type": "DATE"}]
+
+
+def test_trailing_space_belongs_to_the_name() -> None:
+    assert described_arguments("(A  DATE)") == [{"name": '"A "', "type": "DATE"}]

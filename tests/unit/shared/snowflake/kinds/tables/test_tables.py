@@ -42,6 +42,12 @@ def test_key_with_duplicate_column_is_rejected(constraint: dict[str, Any], path:
     assert message.startswith(f"spec.{path}: duplicate column ")
 
 
+def test_duplicate_check_is_rejected() -> None:
+    checks = [{"name": each, "type": "Check", "check": "A > 0"} for each in "KL"]
+    (message,) = table_errors({"name": "A", "type": "INT"}, constraints=checks)
+    assert message == "spec.constraints[1]: duplicate Check on A > 0; remove it"
+
+
 def test_table_constraint_with_duplicate_column_is_rejected() -> None:
     kind = KINDS["TableConstraint"]
     spec = {"name": "K", "type": "UNIQUE", "tableName": "D.S.T", "columns": ["A", "A"]}

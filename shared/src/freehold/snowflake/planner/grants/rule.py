@@ -115,7 +115,7 @@ class GrantRule:
         return str(self.binding)
 
 
-@lru_cache(maxsize=16384)
+@lru_cache(maxsize=256)  # A result takes over 1 KiB. The entries, which are slow to parse, have their own cache.
 def parse_rule(binding: Binding) -> tuple[Grantee, tuple[Selector, ...]]:
     """Return the grantee and the selectors of a grant, a role assignment or an entry of a RoleAccess."""
     if entry := parse_entry(binding):

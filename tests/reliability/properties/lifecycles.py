@@ -170,6 +170,9 @@ class Lifecycle:
         if self._kind.credential:
             # The earlier account may have another value than the Secret, or a disabled one.
             return observed
+        if "rsaPublicKeyGracePeriod" in tree:
+            # The second key stays managed, although no field declares it.
+            return observed
         reduced = accounts.snapshot()
         self.history.append("external change of a removed field")
         accounts.restore(full)

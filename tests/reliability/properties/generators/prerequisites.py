@@ -47,7 +47,7 @@ def sample_fields(kind: str) -> dict[str, Any]:
 @cache
 def declared_resources(kind: str) -> Mapping[str, SpecTree]:
     """Return the resources of a kind that specs can reference, by name. The sample comes first."""
-    spec = sample_fields(kind)
+    spec = patched(sample_fields(kind), _DATA["referenced"].get(kind, {}))
     twin = patched(spec, {"name": spec["name"] + _TWIN_SUFFIX, **_DATA["twins"].get(kind, {})})
     return {sample_manifests.load_sample(kind)["metadata"]["name"]: spec, "twin": twin}
 

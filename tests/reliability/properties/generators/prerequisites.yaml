@@ -74,10 +74,13 @@ statements:
   - CREATE STREAM SALES.RAW.CHANGES ON TABLE SALES.RAW.ORDERS
   - GRANT USAGE ON DATABASE SALES TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
   - GRANT USAGE ON SCHEMA SALES.RAW TO SHARE "SALES_FOR_PARTNERS it's ""a.b"", $$; -- \ é"
-  - ALTER SCHEMA SALES.RAW DISABLE MANAGED ACCESS
   - ALTER STORAGE INTEGRATION AZURE_LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
   - ALTER STORAGE INTEGRATION GCS_LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
   - ALTER STORAGE INTEGRATION LAKE SET STORAGE_ALLOWED_LOCATIONS = ('*')
+
+# Fields in which a referenced resource and its twin differ from the documented sample.
+referenced:
+  Schema: {managedAccess: null}
 
 # Fields in which a twin differs from its sample, besides the name. Null removes a field.
 twins:
@@ -88,7 +91,6 @@ twins:
   ComputePool: {name: TWIN}
   Service: {name: TWIN}
   FunctionJavascript: {name: $twin_é, arguments: [{name: EVENT, type: OBJECT}], returns: OBJECT, body: return EVENT;}
-  Schema: {managedAccess: null}
   Table: {constraints: null}
   NetworkPolicy: {allowedIPList: [127.0.0.1]}
   NetworkRule: {type: IPV4, mode: INGRESS, valueList: [192.0.2.0/24]}

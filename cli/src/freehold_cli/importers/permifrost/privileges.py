@@ -13,6 +13,7 @@ from freehold.api.access import WILDCARD, matches
 from freehold.base.identifiers import InvalidName, join_exact
 from freehold.snowflake.kinds.grants.access_entries import Parts
 from freehold.snowflake.kinds.grants.access_levels import LEVELS, SCHEMA_CONTENTS
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold_cli.importers.permifrost.file import Definition, PermifrostFile, Role
 from freehold_cli.importers.permifrost.names import object_name, parse_pattern
 
@@ -37,7 +38,7 @@ def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Ro
     implied = {parts[:1] for parts, level in combined.items() if level}
     for parts, level in databases.items():
         if file.is_shared[parts[0]]:
-            yield "databases", {"name": join_exact(parts), "privileges": ["IMPORTED PRIVILEGES"]}
+            yield "databases", {"name": join_exact(parts), "privileges": [IMPORTED_PRIVILEGES]}
         elif level == _WRITE or parts not in implied:
             yield "databases", {"name": join_exact(parts), "level": _LEVEL_NAMES[level]}
     for parts, level in combined.items():

@@ -10,7 +10,6 @@ from dataclasses import dataclass, field
 
 from freehold.snowflake.access.graph import AccessGraph
 from freehold.snowflake.access.held import (
-    IMPORTED_PRIVILEGES,
     SYSTEM_DATABASE,
     HeldGrant,
     Principal,
@@ -19,6 +18,7 @@ from freehold.snowflake.access.held import (
 from freehold.snowflake.client.effects import Altered, Created, Disabled, Dropped, Effect, Granted, Revoked
 from freehold.snowflake.dry_run.changes import Changes, ObjectName, class_of
 from freehold.snowflake.kinds.grants.access_grants import OWNERSHIP, ROLE_TYPES, Grant
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold.snowflake.sql.securables import SECURABLES
 
 _PRINCIPAL_TYPES = (*ROLE_TYPES, "USER", "SHARE")

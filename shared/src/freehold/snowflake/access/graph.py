@@ -19,10 +19,10 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from freehold.base.identifiers import qualified_as_needed
-from freehold.snowflake.access.held import IMPORTED_PRIVILEGES, PUBLIC, SYSTEM_DATABASE, HeldGrant, Principal, merge
+from freehold.snowflake.access.held import PUBLIC, SYSTEM_DATABASE, HeldGrant, Principal, merge
 from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, OWNERSHIP, Grant
 from freehold.snowflake.sql.bindings import INHERITED
-from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES, PRIVILEGED_ROLES
 
 Container = tuple[str, ...]
 """The exact name parts of a database or schema."""

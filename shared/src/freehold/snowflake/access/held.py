@@ -23,8 +23,8 @@ from freehold.snowflake.kinds.grants.access_grants import (
 )
 from freehold.snowflake.model.observation import Row, has_grant_option, normalize_type
 from freehold.snowflake.sql.bindings import INHERITED
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 
-IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
 SYSTEM_DATABASE = "SNOWFLAKE"
 
 

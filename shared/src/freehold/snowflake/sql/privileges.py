@@ -75,7 +75,9 @@ _NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
 """Leading keywords of GRANT forms that SHOW GRANTS does not list, so they could be neither observed nor revoked."""
 _SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
 _ALL_SPELLINGS = frozenset({"ALL", "ALL PRIVILEGES"})
-_NOT_IN_ALL = frozenset({"IMPORTED PRIVILEGES", "MANAGE GRANTS", "REFERENCE_USAGE"})
+IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
+
+_NOT_IN_ALL = frozenset({IMPORTED_PRIVILEGES, "MANAGE GRANTS", "REFERENCE_USAGE"})
 _UNEXPANDABLE_TYPES = {
     "ACCOUNT": "it includes privileges such as MANAGE GRANTS that control the whole account",
     "STAGE": "internal stages have READ and WRITE, but external stages have USAGE",
@@ -117,7 +119,7 @@ def single_privilege_error(privilege: str, securable: str, count: int) -> str:
         return f"{privilege} is not a privilege; grant the role with an assignment, or with its list in a RoleAccess"
     if privilege == _SHARE_ONLY_PRIVILEGE:
         return f"{privilege} can only be granted to a share; remove it"
-    if privilege == "IMPORTED PRIVILEGES" and count > 1:
+    if privilege == IMPORTED_PRIVILEGES and count > 1:
         return f"{privilege} covers all privileges on a shared database and must be the only privilege listed"
     try:
         check_privilege(privilege, securable)
@@ -192,7 +194,7 @@ def show_grants_names(privilege: str) -> tuple[str, ...]:
     short = f"CREATE {privilege.rpartition('.')[2]}"
     if privilege.startswith(_CLASS_PRIVILEGE_PREFIX) and short not in _CONTAINER_BY_CREATE_PRIVILEGE:
         return privilege, short
-    return ("USAGE" if privilege == "IMPORTED PRIVILEGES" else privilege,)
+    return ("USAGE" if privilege == IMPORTED_PRIVILEGES else privilege,)
 
 
 def privilege_warnings(privilege: str, object_type: str) -> tuple[str, ...]:

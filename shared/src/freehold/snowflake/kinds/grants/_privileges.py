@@ -23,9 +23,9 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import resolve_field
 from freehold.snowflake.sql import bindings, privileges
 from freehold.snowflake.sql.bindings import BindingPart
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 
-_IMPORTED = "IMPORTED PRIVILEGES"
 _ACCOUNTADMIN = "ACCOUNTADMIN"
 _ALL_PRIVILEGES_WARNING = (
     "spec.allPrivileges: Freehold grants each privilege separately instead of using GRANT ALL, so privileges that "
@@ -138,7 +138,7 @@ def grant_errors(spec: AllPrivilegesSpec, securable: str) -> Iterator[str]:
 
 
 def _privilege_error(privilege: str, spec: AllPrivilegesSpec, securable: str) -> str:
-    if privilege == _IMPORTED and isinstance(spec, GrantSpec) and spec.with_grant_option:
+    if privilege == IMPORTED_PRIVILEGES and isinstance(spec, GrantSpec) and spec.with_grant_option:
         return f"{privilege} does not support the grant option; remove withGrantOption"
     return privileges.single_privilege_error(privilege, securable, len(spec.privileges))
 

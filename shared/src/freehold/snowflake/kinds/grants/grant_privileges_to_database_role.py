@@ -18,6 +18,7 @@ from freehold.snowflake.model.fields import identifying, qualified_name, ref
 from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.sql import bindings
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 
 
 class GrantPrivilegesToDatabaseRoleSpec(GrantSpec):
@@ -70,7 +71,7 @@ def _securable_type(spec: GrantPrivilegesToDatabaseRoleSpec) -> str:
 def _validate(spec: GrantPrivilegesToDatabaseRoleSpec) -> Iterator[str]:
     yield from _privileges.grant_errors(spec, _securable_type(spec))
     for index, privilege in enumerate(spec.privileges):
-        if privilege == "IMPORTED PRIVILEGES":
+        if privilege == IMPORTED_PRIVILEGES:
             yield f"spec.privileges[{index}]: {privilege} cannot be granted to a database role; use an account role"
 
 

@@ -61,7 +61,7 @@ from freehold.snowflake.model.references import BindingsResolver, resolve_field
 from freehold.snowflake.model.spec import GranteeSpec
 from freehold.snowflake.model.touched import name_warning
 from freehold.snowflake.sql import bindings
-from freehold.snowflake.sql.privileges import privilege_warnings, single_privilege_error
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES, privilege_warnings, single_privilege_error
 from freehold.snowflake.sql.securables import SECURABLES, Scope, check_plural, keywords
 
 MAX_ENTRIES = 1000
@@ -335,7 +335,7 @@ def _access(object_type: str, item: Any, role: Parts, path: str) -> Entry:
     for index, text in enumerate(item.privileges or ()):
         with errors_at(f"{path}.privileges[{index}]"):
             privileges.add(_parse_privilege(object_type, text, len(item.privileges)))
-    if "IMPORTED PRIVILEGES" in privileges and (role[1:] or is_pattern(name.parts)):
+    if IMPORTED_PRIVILEGES in privileges and (role[1:] or is_pattern(name.parts)):
         raise InvalidName(f"spec.{path}: IMPORTED PRIVILEGES requires an account role and a name without *")
     return Entry(
         role, object_type, name.parts, item.level, tuple(sorted(privileges)), tuple(sorted(excluded)), name.arguments

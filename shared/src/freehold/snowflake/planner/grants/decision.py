@@ -46,6 +46,7 @@ from freehold.snowflake.planner.grants import instances
 from freehold.snowflake.planner.grants.instances import Recorded, Trace
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow, Objects
 from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 
 Held = tuple[Grantee, Grant]
 """A grant as SHOW GRANTS lists it, with its grantee."""
@@ -481,7 +482,7 @@ def _privilege_to_revoke(grant: Grant, selector: Selector, account: Account) -> 
         if Name(grant.parts) in databases.objects:
             return grant.privilege
         if Name(grant.parts) in databases.flagged:
-            return "IMPORTED PRIVILEGES"
+            return IMPORTED_PRIVILEGES
     return selector.shown_privileges[grant.privilege]
 
 

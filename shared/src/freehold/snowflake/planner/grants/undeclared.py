@@ -28,6 +28,7 @@ from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.planner.grants.decision import Action, Held, Step, select
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow
 from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold.snowflake.sql.securables import INSTANCE
 
 REVOKE_DELAY = timedelta(minutes=10)
@@ -40,7 +41,6 @@ MAX_SIGHTINGS = 1000
 """Number of grants that a claim records. Further ones wait until these are revoked."""
 
 _MAX_CLOCK_SKEW = timedelta(minutes=5)
-_IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
 
 
 @dataclass(frozen=True)
@@ -125,7 +125,7 @@ def find_undeclared(listed: RoleGrants, rules: Iterable[GrantRule], account: Acc
         if rule.grant_option or rule.record.grant_option:
             with_option.update(grants)
     shared = {each.parts for each in account.objects.inventory.skipped.get("DATABASE", ())}
-    imported = {each for each in shared if listed.privileges.find(Grant(_IMPORTED_PRIVILEGES, "DATABASE", each))}
+    imported = {each for each in shared if listed.privileges.find(Grant(IMPORTED_PRIVILEGES, "DATABASE", each))}
     steps = set[Step]()
     for grantee, grant in listed.candidates:
         row, is_imported = account.grants_of(grantee).rows[grant], grant.parts[:1] in imported
@@ -134,7 +134,7 @@ def find_undeclared(listed: RoleGrants, rules: Iterable[GrantRule], account: Acc
                 steps.add(Step(Action.REVOKE_OPTION, grantee, grant, row.created_on))
         elif is_imported and grant.type == "DATABASE":
             # SHOW GRANTS lists the privilege as USAGE.
-            steps.add(Step(Action.REVOKE, grantee, grant._replace(privilege=_IMPORTED_PRIVILEGES), row.created_on))
+            steps.add(Step(Action.REVOKE, grantee, grant._replace(privilege=IMPORTED_PRIVILEGES), row.created_on))
         elif not (is_imported and _may_be_implied(grant, row) and grantee == listed.role):
             # IMPORTED PRIVILEGES adds rows for the objects and roles in its database.
             steps.add(Step(Action.REVOKE, grantee, grant, row.created_on))

@@ -122,7 +122,7 @@ async def test_check_of_a_hybrid_table_is_set_only_by_create(estate: Estate) -> 
     check = {"name": "C", "type": "Check", "check": "A > 0"}
     key = await create(estate, "HybridTable", {**TABLE, "constraints": [KEY, check]})
     assert len(await estate.reconcile(estate.edit(key, comment="c"))) == 1
-    for new in ([check | {"check": "A > 1"}], [check, check | {"name": "E"}]):
+    for new in ([check | {"check": "A > 1"}], [check, check | {"name": "E", "check": "A < 9"}]):
         assert await estate.reconcile(estate.edit(key, constraints=[KEY, *new])) == []
         assert estate.sync_error(key).startswith("ImmutableField")
     assert (await estate.reconcile(estate.edit(key, constraints=[KEY, check])), estate.sync_error(key)) == ([], "")

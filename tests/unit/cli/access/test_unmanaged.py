@@ -69,6 +69,11 @@ def test_selection_narrows_the_report(options: tuple[str, ...], objects: set[str
     assert (found, included in grants, omitted in grants) == (objects, True, False)
 
 
+def test_grants_of_the_role_for_reports_are_listed_although_an_import_skips_them() -> None:
+    estate = granted_account("CREATE ROLE FREEHOLD_REPORT", "GRANT SELECT ON TABLE D.S.T1 TO ROLE FREEHOLD_REPORT")
+    assert "SELECT D.S.T1 FREEHOLD_REPORT" in report(estate, "--kind", "AccountRoleAssignment")[1]
+
+
 def test_table_has_one_row_for_each_grantee_and_object() -> None:
     result = run_cli(
         granted_account("GRANT INSERT ON TABLE D.S.T1 TO ROLE READER"), "import", "--unmanaged", "--role=reader"

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from freehold.base.text import format_names
+from freehold.snowflake.access.held import Principal
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, Scope
 from freehold_cli.importers.account.bindings import BindingImporter
@@ -20,6 +21,7 @@ from freehold_cli.importers.inventory import ListedObject, ListedType
 from freehold_cli.importers.reader import TAG
 from freehold_cli.importers.result import ImportResult
 from freehold_cli.importers.selection import Selection
+from freehold_cli.options import DEFAULT_REPORT_ROLE
 
 
 class NothingSelected(LookupError):
@@ -37,6 +39,10 @@ async def read_account(scope: ImportScope) -> ImportResult:
     reader, details = scope.reader, Details(scope)
     objects = ObjectImporter(scope, details)
     imported = await objects.read()
+    excluded = scope.excluded_principals
+    if DEFAULT_REPORT_ROLE not in scope.selection.roles:
+        # Once adopted, this role would be granted again to a reviewer from whom it is revoked.
+        excluded = {Principal.role((DEFAULT_REPORT_ROLE,)): "the role for reports needs --role"} | excluded
     results = [
         imported,
         await report_unread_bindings(scope, imported.resources),
@@ -48,7 +54,7 @@ async def read_account(scope: ImportScope) -> ImportResult:
             scope.inventory,
             scope.progress,
             scope.claimed.claims,
-            scope.excluded_principals,
+            excluded,
             provisioners=scope.provisioners,
         ),
     ]

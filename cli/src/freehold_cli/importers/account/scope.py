@@ -23,7 +23,6 @@ from freehold_cli.importers.account.roles import RoleGrants
 from freehold_cli.importers.inventory import Inventory, ListedObject, ListedType, is_system_database
 from freehold_cli.importers.reader import AccountReader, Progress
 from freehold_cli.importers.selection import Selection
-from freehold_cli.options import DEFAULT_REPORT_ROLE
 
 LOGIN_REASON = "the ProviderConfig logs in with it"
 
@@ -94,10 +93,7 @@ class ImportScope:
             ("ROLE", None if self.provider_role in SYSTEM_ROLES else self.provider_role),
             ("USER", self.provider_user),
         )
-        # Once adopted, this role would be granted again to a reviewer from whom it is revoked.
-        for_reports = {DEFAULT_REPORT_ROLE}.difference(self.selection.roles)
         return {
-            **{Principal.role((each,)): "the role for reports needs --role" for each in for_reports},
             **{Principal(type_, (name,)): LOGIN_REASON for type_, name in login if name},
             **{Principal.role((each,)): "part of the registry" for each in self.claimed.registry_roles},
         }

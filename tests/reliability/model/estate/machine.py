@@ -565,8 +565,11 @@ class EstateMachine(ModelMachine):
                 self.observer.access.check_reports(self.observer.snapshot)
 
     def _converge(self) -> None:
-        self._collect_claims()
-        assert self._settle(MAX_ROUNDS, seconds=100, resync=False), "the state does not converge"
+        # The check of Released claims is periodic, and leaves those under an unfinished rename for its next round.
+        is_renaming = any("rename" in each.spec or "pointer" in each.spec for each in self.env.users.claims)
+        for _ in range(2 if is_renaming else 1):
+            self._collect_claims()
+            assert self._settle(MAX_ROUNDS, seconds=100, resync=False), "the state does not converge"
         if any(each.deleting and has_condition(each, "RevokePending") for each in self.env.users.resources):
             self.env.advance_time(int(MAX_WAIT.total_seconds()))
             assert self._settle(MAX_ROUNDS, seconds=100, resync=False), "the state does not converge"

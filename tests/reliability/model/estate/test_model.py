@@ -313,3 +313,14 @@ def test_plan_waits_for_a_reserved_claim_that_follows_the_rename_of_its_schema()
             "(-2, 'crash after', 'replaces its table')), renamed=None, resource='b', then=('settle', 0, None))"
         )
     )
+
+
+def test_restored_grant_is_revoked_after_an_interrupted_rename_of_its_schema() -> None:
+    options = {"by_name": True, "webhook": False, "existing": None, "first": [("future", ("INSERT",))]}
+    crash = ("changed", 753, (-1, "crash, late delivery", ""))
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE, planned=False),
+        step("others_around_removal", change=("database", "drops"), between=SETTLE, whole=True, then=SETTLE),
+        step("rename_and_remove", renamed=[57, 46], removed=43, then=crash),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -47,7 +47,8 @@ def _expand(target: str, exact: Access, snapshot: Snapshot, future_since: Mappin
         yield exact
     since = future_since.get(exact, math.inf) if target == "future" else -math.inf
     for each in snapshot.instances.values():
-        if each.type == "table" and exact.on.id in each.lineage and each.created_on > since:
+        # The times are equal in a cloned schema, whose tables are newer than the future grant that it has copied.
+        if each.type == "table" and exact.on.id in each.lineage and each.created_on >= since:
             yield exact._replace(on=each)
 
 

@@ -324,3 +324,12 @@ def test_restored_grant_is_revoked_after_an_interrupted_rename_of_its_schema() -
         step("rename_and_remove", renamed=[57, 46], removed=43, then=crash),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_future_rule_selects_the_tables_of_a_clone_that_is_swapped_in() -> None:
+    options = {"by_name": True, "webhook": False, "existing": "grants on its table", "first": [("future", ("SELECT",))]}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("others", changes=[("schema", "clones and swaps")], then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

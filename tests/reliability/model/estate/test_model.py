@@ -333,3 +333,15 @@ def test_future_rule_selects_the_tables_of_a_clone_that_is_swapped_in() -> None:
         step("others", changes=[("schema", "clones and swaps")], then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_earlier_edit_does_not_shorten_the_grace_period_of_a_deleted_resource() -> None:
+    first = [("all and future", ("SELECT", "INSERT"))]
+    options = {"by_name": False, "webhook": False, "existing": None, "first": first, "planned": False}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 15), **options, then=SETTLE),
+        step("grant", file="grant1", on=None, order="apply first", privileges=("INSERT",), then=("changed", 0, None)),
+        step("background_event", event=15, then=("idle", 0, None)),
+        step("remove_grants", files={"grant1"}, then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -192,7 +192,7 @@ class RuleSet:
                 continue
             steps = next_steps(untried)
             await run_concurrently([partial(self._record, each, steps, plan) for each in plan.decisions])
-            if not steps and (is_live or not any(each.steps for each in plan.decisions)):
+            if not steps and (is_live or not any(map(_needs_live_objects, plan.decisions))):
                 return plan
             async with members_lock(self.deps, self.managed, needed=any(map(_assigns_role, steps))):
                 await self._send(plan, steps)
@@ -356,6 +356,15 @@ class RuleSet:
         done = sum(each.action.is_grant == is_granting for each in self.work.attempts)
         total = done + sum(each.action.is_grant == is_granting for each in untried)
         return f"{'made' if is_granting else 'revoked'} {done} of {pluralize(total, 'grant')}"
+
+
+def _needs_live_objects(decision: Decision) -> bool:
+    """Return True if a decision is not final with shared listings of objects.
+
+    The object of a failed step may be gone. A removed rule would miss one that was renamed, and has no later resync.
+    """
+    is_removal = not decision.rule.declared and decision.selection.trace.selectors
+    return bool(decision.steps or is_removal)
 
 
 def _revokes_on_unlisted(step: Step, plan: GrantPlan) -> bool:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
+from freehold.snowflake.observer.grant_planner import Listings
 from freehold_controllers.snowflake import slices
 from freehold_devstack.snowflake.sql.errors import SqlError
 from tests.harness.fakes.grants.spellings import ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
@@ -66,3 +69,18 @@ async def test_slow_listing_of_a_role_of_freehold_does_not_stop_grants(rig: Acce
     rig.time_out('SHOW GRANTS TO ROLE "OTHER"')
     await rig.remove(await rig.declare(spelling))
     assert rig.grants() == set()
+
+
+@spellings(*ON_TABLE)
+@pytest.mark.parametrize("by_object", [False, True])
+async def test_removal_does_not_end_on_a_cached_listing_from_before_a_rename(
+    rig: AccessEstate, spelling: Spelling, by_object: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    listings, adjust = Listings(), rig.adjust
+    monkeypatch.setattr(rig, "adjust", lambda dependencies: replace(adjust(dependencies), listings=listings))
+    key = await rig.declare(spelling)
+    rig.run("ALTER TABLE D.S.A RENAME TO D.S.RENAMED")
+    if by_object:
+        rig.time_out(LISTING)
+    await rig.reconcile(rig.delete(key), not_before=0)
+    assert (rig.stored(key), rig.grants()) == ({}, set())

@@ -66,6 +66,7 @@ class SnowflakePlan:
         self._base_secrets, self._adopts_all = secrets, api.cluster is None
         # An entry for each resource that was read ahead. False if its object is hidden from the plan's role.
         self._is_visible: dict[Key, bool] = {}
+        self._read_locks = defaultdict[Key, asyncio.Lock](asyncio.Lock)
         self._held: Mapping[Key, Collection[str]] = {}
         self._unread: dict[Key, str] = {}
         self._checks = NameChecks(run, self._list_failed)
@@ -256,14 +257,17 @@ class SnowflakePlan:
 
     async def _read_ahead(self, key: Key) -> None:
         """Observe the objects of a resource once. For a base manifest, this completes its claims and its status."""
-        if key in self._is_visible or (resource := await self._api.find(key)) is None:
-            return
-        self._is_visible[key] = await assumed.read_ahead(self._run, resource, assumed=key in self._base)
-        if key in self._base and self._deps.claim_index.held_by(_holder(resource)):
-            tracked = await self._base_secrets.hash_fields(self._deps, self._base[key], self._get_base)
-            resource = self._api.store(resource, status={**resource.status, "trackedParameters": tracked})
-            if key in self._stored:
-                self._stored[key] = resource
+        # Several blocked resources may ask for the same holder at once.
+        async with self._read_locks[key]:
+            if key in self._is_visible or (resource := await self._api.find(key)) is None:
+                return
+            is_visible = await assumed.read_ahead(self._run, resource, assumed=key in self._base)
+            if key in self._base and self._deps.claim_index.held_by(_holder(resource)):
+                tracked = await self._base_secrets.hash_fields(self._deps, self._base[key], self._get_base)
+                resource = self._api.store(resource, status={**resource.status, "trackedParameters": tracked})
+                if key in self._stored:
+                    self._stored[key] = resource
+            self._is_visible[key] = is_visible
 
     async def _get_base(self, path: ResourceType, namespace: str, name: str) -> Object | None:
         return self._base.get(Key(path.kind, namespace, name)) or await self._deps.store.get(path, namespace, name)

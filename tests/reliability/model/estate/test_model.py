@@ -345,3 +345,14 @@ def test_earlier_edit_does_not_shorten_the_grace_period_of_a_deleted_resource() 
         step("remove_grants", files={"grant1"}, then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
+
+
+def test_plan_without_a_cluster_reads_the_holder_of_several_blocking_claims_once() -> None:
+    first = [("all and future", ("SELECT",)), ("future", ("SELECT", "INSERT"))]
+    options = {"by_name": True, "webhook": True, "existing": None, "first": first, "planned": True}
+    rename = {"order": "delete and reconcile first", "replaces": False}
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=("concurrent", 926, None)),
+        step("rename_resources", file=45, **rename, then=("concurrent", 682, None)),
+    ]
+    run_scenario(EstateMachine(), steps)

@@ -480,6 +480,12 @@ class SnowflakePlan:
     def _from_specs(self, entry: PlanEntry, stored: Object | None, resource: Object) -> PlanEntry:
         """Complete the entry of an object that the plan's role cannot read."""
         role = self._unread[resource.key]
+        if not self._adopts_all and _may_enable_user(stored, resource):
+            message = (
+                f"{resource.key}: the user may be enabled again, with all the roles and privileges that it has kept. "
+                "Check them with `freehold access user`"
+            )
+            self.unknowns.append(Unknown(message, frozenset({Risk.GAINS_ACCESS})))
         if stored is None:
             message = f"role {role} cannot read the object, so the plan cannot compare it with the manifest"
             self.unknowns.append(Unknown(f"{resource.key}: {message}"))
@@ -528,6 +534,12 @@ def _version(resource: Object) -> object:
 
 def _holder(resource: Object) -> Holder:
     return Holder.of(path_of(resource.key), resource)
+
+
+def _may_enable_user(stored: Object | None, resource: Object) -> bool:
+    if resource.kind != "User" or resource.spec.get("disabled"):
+        return False
+    return stored is None or "disabled" in changed_fields(stored, resource)
 
 
 def _is_renamed(stored: Object | None, manifest: Mapping[str, Any] | None) -> bool:

@@ -354,3 +354,25 @@ async def test_update_names_the_drift_that_it_leaves(estate: Estate) -> None:
     (entry,) = (each for each in (await plan(changed(database), BASE, estate)).entries if each.statements)
     assert entry.statements == ('ALTER DATABASE "D" SET DATA_RETENTION_TIME_IN_DAYS = 0',)
     assert 'not corrected: comment is "manual", should be "old"' in entry.notes
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "warns"),
+    [
+        ([], edited(USER, managementPolicies={"adoptionPolicy": "adopt"}), True),
+        ([edited(USER, disabled=True)], edited(USER, disabled=False), True),
+        ([edited(USER, disabled=True)], USER, True),
+        ([USER], edited(USER, disabled=True), False),
+        ([USER], edited(USER, comment="new"), False),
+    ],
+)
+async def test_read_only_role_warns_of_the_kept_access_of_a_user_that_may_be_enabled(
+    estate: Estate, before: list[Manifest], after: Manifest, warns: bool
+) -> None:
+    estate.sql("CREATE ROLE PLAN_READER")
+    estate.role = "PLAN_READER"
+    base, connection = [edited(each, useRole="R") for each in before], replace(CONNECTION, role=estate.role)
+    request = PlanRequest([edited(after, useRole="R")], LoginPolicy(SNOWFLAKE_HOSTS), base=base, connection=connection)
+    text = "\n".join(each.message for each in (await plan_request(request, None)).unknowns)
+    assert "cannot read the object" in text
+    assert ("may be enabled again" in text) == warns

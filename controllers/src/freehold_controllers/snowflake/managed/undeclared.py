@@ -155,7 +155,7 @@ async def describe_roles(deps: Dependencies, managed: ManagedResource, client: E
     try:
         rows = await client.query(query)
     except SnowflakeError:
-        return f"Its roles could not be listed. Run {query.text}."
+        return f"Not all of its roles could be listed. Run {query.text}."
     grants = [parse_held(grantee, row) for row in rows]
     roles = {role for each in grants if (role := each.granted_role)}
     cluster = ClusterRules(deps.store, deps.getter_for(managed.key), deps.policy, user.account, managed.object)

@@ -32,10 +32,7 @@ async def check_grantees_owned(resource: PreparedResource, grantees: Collection[
                 continue
             deps.tracker.track(dependent, key)
             if grantee := await _find_unowned(resource, other, grantees):
-                message = (
-                    f"nothing is granted to {grantee} until {key}, which declares it, has created or adopted it. See "
-                    "the conditions of that resource."
-                )
+                message = f"nothing is granted to {grantee} until {key}, which declares it, has created or adopted it"
                 raise ReconcileError(Reason.DEPENDENCY_NOT_READY, message, retryable=True, suppress_event=True)
 
 

@@ -127,6 +127,12 @@ async def test_column_that_is_added_with_a_list_of_search_methods_is_not_optimiz
     await PlannedLifecycle(env, KINDS["Table"]).run(first, second, second)
 
 
+async def test_directory_option_that_create_or_alter_has_reset_is_not_reset_again(env: PropertyEnvironment) -> None:
+    second = {**IN_SCHEMA, "url": "s3://b/p", "directory": {"enable": True}}
+    first = {**second, "storageIntegration": "LAKE", "directory": {"enable": True, "autoRefresh": True}}
+    await PlannedLifecycle(env, KINDS["ExternalStage"]).run(first, second, second)
+
+
 async def _apply(env: PropertyEnvironment, kind: str, fields: SpecTree) -> str:
     return await env.apply(Key(kind, NAMESPACE, "x"), {**BASES[kind], **fields})
 

@@ -184,15 +184,18 @@ def tracked_after_create_or_alter(diffs: Sequence[FieldDiff], tracked: Iterable[
     That statement leaves policies and similar fields to follow-up statements, which remove only tracked values. It may
     also keep an omitted field that has a statement of its own, such as the change tracking of a view.
     """
-    fields = (each.field for each in diffs if requires_create_or_alter(diffs))
-    deferred = {
-        each.name
-        for each in fields
-        if each.property.separate_statement
-        or (each.property.items and each.property.items.create_or_alter_clause)
-        or not each.property.allowed_in_create(or_alter=True)
-    }
+    if not requires_create_or_alter(diffs):
+        return frozenset()
+    deferred = {each.field.name for each in diffs if _is_deferred(each)}
     return frozenset(name for name in tracked if name.partition("[")[0].partition(".")[0] in deferred)
+
+
+def _is_deferred(diff: FieldDiff) -> bool:
+    prop = diff.field.property
+    if not prop.allowed_in_create(or_alter=True) or (prop.items and prop.items.create_or_alter_clause):
+        return True
+    # A group of properties in the statement replaces the whole previous group.
+    return prop.separate_statement and (diff.reset or not prop.codec.group_keys)
 
 
 def with_recreate_fallback(

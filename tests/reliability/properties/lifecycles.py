@@ -262,6 +262,9 @@ class Lifecycle:
                 raise
             assert observed, f"{target} isn't there"
             values[target] = {each.name: each.property.read(observed) for each in self._observed_fields}
+            if self._kind.name == "ExternalTable":
+                # A changed column is added again at the end, as the description of the field says.
+                values[target]["columns"] = {each.name: each for each in values[target]["columns"]}
         return values
 
     def _assert_same(

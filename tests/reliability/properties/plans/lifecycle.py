@@ -80,9 +80,22 @@ class PlannedLifecycle(Lifecycle):
             assert written or is_noted or any(each.reason for each in entries), f"the plan does not predict: {problem}"
             assert not written or any(_is_same([each], written[:1]) for each in planned), "a statement is not planned"
         else:
+            if self._kind.name == "View" and "columns" not in tree:
+                planned = [each for each in planned if each in written or not await self._unsets_lost_column(each)]
             assert self._is_as_planned(planned, written), "the plan has other statements"
             assert any(each.action.is_change for each in entries) or not written, "the plan has no change"
         return problem, written
+
+    async def _unsets_lost_column(self, statement: str) -> bool:
+        """Return True if a statement unsets the policy of a column that the query of the view no longer returns.
+
+        Only Snowflake knows the columns of a query. See "Differences from the apply" in docs/reference/plan.md.
+        """
+        match = re.search(r' ALTER COLUMN "(\w+)" UNSET \w+ POLICY$', statement)
+        if match is None:
+            return False
+        (view,) = (await self._observe()).values()
+        return all(each.name != match[1] for each in view["columns"])
 
     def _is_as_planned(self, planned: Sequence[str], written: Sequence[str]) -> bool:
         # The bindings of one resource are applied concurrently.

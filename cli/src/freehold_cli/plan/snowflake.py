@@ -479,22 +479,21 @@ class SnowflakePlan:
 
     def _from_specs(self, entry: PlanEntry, stored: Object | None, resource: Object) -> PlanEntry:
         """Complete the entry of an object that the plan's role cannot read."""
-        role = self._unread[resource.key]
+        role, warning = self._unread[resource.key], ""
         if not self._adopts_all and _may_enable_user(stored, resource):
-            message = (
-                f"{resource.key}: the user may be enabled again, with all the roles and privileges that it has kept. "
+            warning = (
+                ". The user may be enabled again, with all the roles and privileges that it has kept. "
                 "Check them with `freehold access user`"
             )
-            self.unknowns.append(Unknown(message, frozenset({Risk.GAINS_ACCESS})))
         if stored is None:
             message = f"role {role} cannot read the object, so the plan cannot compare it with the manifest"
-            self.unknowns.append(Unknown(f"{resource.key}: {message}"))
+            self.unknowns.append(Unknown(f"{resource.key}: {message}{warning}"))
             return entry if self._adopts_all else replace(entry, action=PlanAction.ADOPT)
         note = f"role {role} cannot read the object, so the plan shows spec changes but no drift or SQL"
         entry = replace(entry, notes=(*entry.notes, note))
         if not (changed := changed_fields(stored, resource)):
             return entry
-        self.unknowns.append(Unknown(f"{resource.key}: {note}", frozenset(Risk)))
+        self.unknowns.append(Unknown(f"{resource.key}: {note}{warning}", frozenset(Risk)))
         action = PlanAction.ALTER if entry.action is PlanAction.NONE else entry.action
         return replace(entry, action=action, reason=f"the manifest changes {', '.join(changed)}")
 

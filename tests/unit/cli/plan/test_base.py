@@ -356,6 +356,7 @@ async def test_update_names_the_drift_that_it_leaves(estate: Estate) -> None:
     assert 'not corrected: comment is "manual", should be "old"' in entry.notes
 
 
+@pytest.mark.usefixtures("logins")
 @pytest.mark.parametrize(
     ("before", "after", "warns"),
     [
@@ -369,10 +370,6 @@ async def test_update_names_the_drift_that_it_leaves(estate: Estate) -> None:
 async def test_read_only_role_warns_of_the_kept_access_of_a_user_that_may_be_enabled(
     estate: Estate, before: list[Manifest], after: Manifest, warns: bool
 ) -> None:
-    estate.sql("CREATE ROLE PLAN_READER")
-    estate.role = "PLAN_READER"
-    base, connection = [edited(each, useRole="R") for each in before], replace(CONNECTION, role=estate.role)
-    request = PlanRequest([edited(after, useRole="R")], LoginPolicy(SNOWFLAKE_HOSTS), base=base, connection=connection)
-    text = "\n".join(each.message for each in (await plan_request(request, None)).unknowns)
-    assert "cannot read the object" in text
-    assert ("may be enabled again" in text) == warns
+    planned = await plan_as_reader(estate, [after], before)
+    (message,) = (each.message for each in planned.unknowns if "User n/jane" in each.message)
+    assert ("may be enabled again" in message) == warns

@@ -159,6 +159,8 @@ def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(
     # Delete bindings first. Dropping an object would remove its bindings without a separate statement.
     bindings = [(kind, name) for kind, name in _NAMES.items() if KINDS[kind].has_bindings]
     others = [each for each in _NAMES.items() if each not in bindings] + [(kind, "second") for kind in policies]
+    # A pool polls for its services with backoff, which would grow with every deletion between the two.
+    others.sort(key=lambda each: each[0] not in ("ComputePool", "Service"))
     for resources in (bindings, others):
         for kind, name in resources:
             tenant.delete(kind, name)

@@ -10,6 +10,9 @@ from urllib.parse import quote
 
 import yaml
 
+MALFORMED_KUBECONFIG_ERRORS = (ValueError, yaml.YAMLError, AttributeError, LookupError, TypeError)
+"""What reading a kubeconfig raises if it is not YAML or has the wrong structure."""
+
 _POD_NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
 
 
@@ -21,6 +24,12 @@ def in_cluster() -> bool:
 def has_cluster() -> bool:
     """Return True if there is a service account or a kubeconfig file, whether or not it is usable."""
     return in_cluster() or any(each.is_file() for each in _kubeconfig_files())
+
+
+def nonempty_kubeconfigs(kubeconfig: str) -> str:
+    """Return a value of $KUBECONFIG without its missing and empty files, or raise OSError if one is unreadable."""
+    files = (each for each in _kubeconfig_files(kubeconfig) if each.is_file() and each.read_bytes().strip())
+    return os.pathsep.join(map(str, files))
 
 
 def _kubeconfig_files(kubeconfig: str = "") -> list[Path]:
@@ -56,7 +65,7 @@ def _read_context(files: list[Path], context: str | None) -> tuple[dict[str, Any
     users: dict[str | None, dict[str, Any]] = {}
     # The first file that sets a value wins.
     for file in files:
-        with suppress(OSError, ValueError, yaml.YAMLError, AttributeError, LookupError, TypeError):
+        with suppress(OSError, *MALFORMED_KUBECONFIG_ERRORS):
             config = yaml.safe_load(file.read_text())
             context = context or config.get("current-context")
             for each in config.get("contexts") or ():

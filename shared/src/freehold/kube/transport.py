@@ -15,7 +15,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
@@ -34,7 +34,12 @@ from freehold.base.backoff import Backoff
 from freehold.base.clock import monotonic
 from freehold.base.text import serialize_body
 from freehold.kube.configuration import ConfigException, Configuration, load_incluster_config, load_kube_config
-from freehold.kube.environment import impersonation_headers, in_cluster
+from freehold.kube.environment import (
+    MALFORMED_KUBECONFIG_ERRORS,
+    impersonation_headers,
+    in_cluster,
+    nonempty_kubeconfigs,
+)
 from freehold.kube.errors import (
     ApiError,
     NotFound,
@@ -255,14 +260,7 @@ class Transport:
     @classmethod
     def from_kubeconfig(cls, path: str | Path, context: str | None = None) -> Self:
         """Configure from a kubeconfig context, by default the current one. Like $KUBECONFIG, `path` may list files."""
-
-        async def load(configuration: Configuration) -> None:
-            if not _kubeconfig_exists(path):
-                # The library would only log this and then fail with a misleading error about an empty configuration.
-                raise ConfigException(f"kubeconfig {path} not found")
-            await load_kube_config(str(path), context=context, client_configuration=configuration, persist_config=False)
-
-        transport = cls(load)
+        transport = cls(partial(_load_kubeconfig, str(path), context))
         transport._impersonation = impersonation_headers(str(path), context)
         return transport
 
@@ -426,8 +424,18 @@ class Transport:
             _log.warning("API server warning for %s: %s", path.plural, warning)
 
 
-def _kubeconfig_exists(kubeconfig: str | Path) -> bool:
-    return any(Path(each).expanduser().exists() for each in str(kubeconfig).split(os.pathsep))
+async def _load_kubeconfig(path: str, context: str | None, configuration: Configuration) -> None:
+    """Load a context, or raise `ConfigException`."""
+    try:
+        # The library fails on an empty file, and reports a missing one as an empty configuration.
+        if not (files := nonempty_kubeconfigs(path)):
+            raise ConfigException(f"kubeconfig {path} not found or empty")
+        await load_kube_config(files, context=context, client_configuration=configuration, persist_config=False)
+    except OSError as error:
+        raise ConfigException(f"cannot load kubeconfig {path}: {error}") from error
+    except MALFORMED_KUBECONFIG_ERRORS:
+        # The error may quote a credential.
+        raise ConfigException(f"kubeconfig {path} is malformed") from None
 
 
 async def _load_in_cluster(configuration: Configuration) -> None:

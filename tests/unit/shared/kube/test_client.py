@@ -262,6 +262,46 @@ async def test_missing_kubeconfig_raises_without_logging(tmp_path: Path, caplog:
     assert not caplog.records
 
 
+@pytest.mark.parametrize(
+    ("content", "problem"),
+    [
+        (b"", "not found or empty"),
+        (b"\n", "not found or empty"),
+        (b"token: [hunter2", "is malformed"),
+        (b"hunter2", "is malformed"),
+        (b"users: 1", "is malformed"),
+        (b"\xff", "is malformed"),
+    ],
+)
+async def test_unusable_kubeconfig_is_reported_without_its_content(
+    tmp_path: Path, content: bytes, problem: str
+) -> None:
+    path = tmp_path / "config"
+    path.write_bytes(content)
+    with pytest.raises(ConfigException) as raised:
+        async with KubeClient.from_kubeconfig(path):
+            pass
+    assert str(raised.value) == f"kubeconfig {path} {problem}"
+
+
+async def test_empty_files_in_a_list_of_kubeconfigs_are_skipped(script: Script, tmp_path: Path) -> None:
+    script.then(reply(secret("a", "1")))
+    (tmp_path / "empty").touch()
+
+    def write_kubeconfig(configuration: Configuration) -> None:
+        config = {
+            "current-context": "c",
+            "clusters": [{"name": "c", "cluster": {"server": configuration.host}}],
+            "contexts": [{"name": "c", "context": {"cluster": "c"}}],
+        }
+        (tmp_path / "config").write_text(json.dumps(config))
+
+    paths = os.pathsep.join([os.devnull, str(tmp_path / "empty"), str(tmp_path / "config")])
+    async with client_for(script.handle, write_kubeconfig), KubeClient.from_kubeconfig(paths) as kube:
+        await kube.get(SECRETS, "a", "n")
+    assert len(script.requests) == 1
+
+
 async def test_temporarily_missing_credentials_are_reloaded(skipped_delays: list[float]) -> None:
     loads = 0
 

@@ -66,7 +66,7 @@ def test_cli_runs_from_its_distribution(cli: Path) -> None:
     result = _run(cli / "bin/freehold", "plan", "--offline", "-f", ROOT / "docs/samples/database.yaml")
     assert result.returncode == 0
     assert 'CREATE DATABASE "SALES"' in result.stdout
-    assert "freehold-cli[cel]" in result.stderr
+    assert "./cli[cel]" in result.stderr
     assert _run(cli / "bin/kubectl-freehold", "--version").stdout == f"freehold {version.current()}\n"
     assert next(cli.glob("lib/*/site-packages/freehold_cli/verify/samples.yaml"), None)
     assert next(cli.glob("lib/*/site-packages/freehold_cli/report/dagre.js"), None)

@@ -125,7 +125,7 @@ EXIT_FAIL_ON = 3
 """Exit code for a plan that has a class of `--fail-on`, or cannot rule it out."""
 
 
-_NO_CEL = "the CEL rules of the CRDs are not checked; run `pip install 'freehold-cli[cel]'`"
+_NO_CEL = "the CEL rules of the CRDs are not checked; install the CLI again from Freehold's clone, as './cli[cel]'"
 _OFFLINE = Unknown("an offline plan does not show the effects on access, data, protection and cost")
 _PARTIAL_PRUNE = (
     "if all manifests of a namespace were removed, its deletions are not in this plan; "

@@ -208,7 +208,7 @@ def _without_cluster(emulator: EmulatorProcess, folder: Path) -> dict[str, str]:
     login["custom_root_store_path"] = str(folder / "ca.pem")
     lines = (f"{key} = {each!r}\n" for key, each in login.items())
     (folder / "connections.toml").write_text("".join(("[default]\n", *lines)))
-    return {**os.environ, "KUBECONFIG": "none", "SNOWFLAKE_HOME": str(folder), "SNOWFLAKE_PASSWORD": PASSWORD}
+    return {**os.environ, "KUBECONFIG": os.devnull, "SNOWFLAKE_HOME": str(folder), "SNOWFLAKE_PASSWORD": PASSWORD}
 
 
 def _measure_plans(installation: Installation, namespace: str, estate: Estate, base: Path) -> dict[str, _Run]:

@@ -54,7 +54,7 @@ def runner(api: GitHubApi, emulator: EmulatorProcess, temp: Path, tmp_path: Path
     ignored = ("SNOWFLAKE_", "GITHUB_", "KUBERNETES_", "PYTHON")
     environment = {
         **{name: value for name, value in os.environ.items() if not name.startswith(ignored)},
-        "KUBECONFIG": str(tmp_path / "none"),
+        "KUBECONFIG": os.devnull,
         "SNOWFLAKE_HOME": str(tmp_path),
         "SNOWFLAKE_ACCOUNT": "ACME-PROD",
         "SNOWFLAKE_HOST": emulator.host,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 import pytest
@@ -13,8 +14,14 @@ from tests.unit.cli.cluster import ACCOUNT, CliCluster
 
 
 @pytest.fixture(autouse=True)
+def no_kubeconfig(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Hide the developer's kubeconfig."""
+    monkeypatch.setenv("KUBECONFIG", os.devnull)
+
+
+@pytest.fixture
 def kubeconfig(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
-    """Hide the developer's kubeconfig. Return the path of its replacement, which does not exist yet."""
+    """Set $KUBECONFIG to a file that does not exist yet, and return its path."""
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "kubeconfig"))
     return tmp_path / "kubeconfig"
 

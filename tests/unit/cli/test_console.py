@@ -11,6 +11,7 @@ from rich.console import Console
 from freehold.base.identity import Identity, Name
 from freehold_cli import console
 from freehold_cli.main import app
+from tests.harness.paths import SAMPLES
 from tests.unit.cli.cluster import ACCOUNT, RUNNER, CliCluster
 
 LONG = Identity(ACCOUNT, "DATABASE", Name(("Z" * 200,)))
@@ -51,6 +52,15 @@ def test_missing_kubeconfig_suggests_setting_kubeconfig(tmp_path: Path, monkeypa
     result = RUNNER.invoke(app, ["claims", "list"])
     assert result.exit_code == 2
     assert "set $KUBECONFIG" in result.stderr
+
+
+@pytest.mark.parametrize("name", ["misspelled", "empty", "."])
+def test_plan_fails_if_kubeconfig_is_unusable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str) -> None:
+    (tmp_path / "empty").touch()
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / name))
+    result = RUNNER.invoke(app, ["plan", "-f", str(SAMPLES / "database.yaml")])
+    assert result.exit_code == 1
+    assert f"kubeconfig {tmp_path / name} not found or empty" in result.stderr
 
 
 def test_unknown_context_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

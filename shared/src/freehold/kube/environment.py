@@ -22,7 +22,12 @@ def in_cluster() -> bool:
 
 
 def has_cluster() -> bool:
-    """Return True if there is a service account or a kubeconfig file, whether or not it is usable."""
+    """Return True if there is a service account or a kubeconfig, whether or not it is usable.
+
+    A path in $KUBECONFIG counts even if it is missing, because it may be misspelled. The null device means no cluster.
+    """
+    if kubeconfig := os.environ.get("KUBECONFIG"):
+        return kubeconfig != os.devnull
     return in_cluster() or any(each.is_file() for each in _kubeconfig_files())
 
 

@@ -11,7 +11,7 @@ from urllib.parse import quote
 import yaml
 
 MALFORMED_KUBECONFIG_ERRORS = (ValueError, yaml.YAMLError, AttributeError, LookupError, TypeError)
-"""What reading a kubeconfig raises if it is not YAML or has the wrong structure."""
+"""Exceptions for a kubeconfig that is not YAML or has the wrong structure."""
 
 _POD_NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
 

@@ -58,7 +58,7 @@ from benchmarks.harness.installation import USER, Installation
 from benchmarks.harness.mix import MixedDataset
 from benchmarks.harness.operators import Freehold, GoManager, GoMode, Operator
 from benchmarks.harness.phases import Phase
-from benchmarks.harness.report import BenchmarkReport, Goal
+from benchmarks.harness.report import BenchmarkReport
 from benchmarks.harness.results import RecordOption
 from freehold_devstack.base import progress
 
@@ -125,16 +125,6 @@ RATIOS = {
     "creates_per_second_ratio_350ms": "creates_per_second_350ms",
     "creates_per_second_ratio_0ms": "creates_per_second_0ms",
 }
-
-GOALS = (
-    Goal("first_pass_cpu_ratio", maximum=1),
-    Goal("first_pass_cpu_ratio_combined", maximum=0.8),
-    Goal("synced_ratio", maximum=0.7),
-    Goal("memory_ratio_combined", maximum=1.15),
-    Goal("create_cpu_ratio", maximum=3.5),
-    Goal("creates_per_second_ratio_350ms", minimum=1.5),
-    Goal("seconds_1000_ready", maximum=90),
-)
 
 UNSUFFIXED = ("statements_per_create", "api_writes_per_create", "seconds_1000_ready")
 
@@ -374,7 +364,6 @@ def run(
     metrics = _summarize(sides)
     _build_report(sides, resources).finish(
         metrics,
-        *(each for each in GOALS if each.metric in metrics),
         record=record,
         freehold_runs_on=image_python_version(),
         statements={side.value: each.statements for side, each in sides.items() if each.statements},

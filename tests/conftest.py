@@ -20,10 +20,18 @@ from xdist.remote import Producer
 from freehold_devstack.build.gomodule import GoModule
 from tests.harness.plugins.scheduling import LongestFirst
 
-pytest_plugins = ("pytester", "tests.harness.plugins.cost", "tests.harness.plugins.selection")
+pytest_plugins = (
+    "pytester",
+    "tests.harness.plugins.cost",
+    "tests.harness.plugins.selection",
+    "tests.harness.plugins.time_limit",
+)
 
 # No deadline: on a shared machine, an example's duration depends on other load.
-hypothesis.settings.register_profile("freehold", deadline=None)
+# The examples are the same in each run, so that an unrelated change cannot fail by chance. The profile `random` is for
+# `make fuzz`.
+hypothesis.settings.register_profile("freehold", deadline=None, derandomize=True)
+hypothesis.settings.register_profile("random", deadline=None, derandomize=False, database=None)
 hypothesis.settings.load_profile("freehold")
 
 # Hypothesis also draws the literals of all imported modules, and has no setting for that. A seed would then give other
@@ -60,7 +68,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 
     def fail_test(module: GoModule) -> NoReturn:
         pytest.fail(
-            f"{item.nodeid} needs Go for {module.title}, but only `make test-cluster` has it: "
+            f"{item.nodeid} needs Go for {module.title}, but its target runs without Go: "
             "use the prebuilt programs, or add @pytest.mark.go"
         )
 

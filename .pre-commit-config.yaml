@@ -1,7 +1,7 @@
 # Optional checks of the staged files. `make lint` runs all checks.
 # The hooks use the ruff version of requirements.lock, so create .venv first:
 #
-#   make .venv/.ready
+#   make install
 #   .venv/bin/uv tool install pre-commit
 #   pre-commit install
 repos:

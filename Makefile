@@ -5,31 +5,40 @@
 
 BIN := .venv/bin
 READY := .venv/.ready
-MEMBERS := shared webhook controllers cli devstack
+DEMO_READY := .venv/.demo-ready
+PROJECTS := pyproject.toml $(wildcard */pyproject.toml)
 
 # Tests start hundreds of processes, and each would otherwise recompile the sources.
 unexport PYTHONDONTWRITEBYTECODE
 
 ifneq ($(shell $(BIN)/python -c 'print("runs")' 2>/dev/null || true),runs)
-.PHONY: $(READY) # recreate the environment if its interpreter no longer exists
+.PHONY: $(READY) $(DEMO_READY) # recreate the environment if its interpreter no longer exists
 endif
-$(READY): requirements.lock pyproject.toml $(MEMBERS:%=%/pyproject.toml) cli/deno.lock devstack/bootstrap.sh
+$(READY) $(DEMO_READY): requirements.lock $(PROJECTS) cli/deno.lock devstack/bootstrap.sh
+$(READY):
 	@sh devstack/bootstrap.sh
+	@touch $(READY) $(DEMO_READY)
+$(DEMO_READY):
+	@sh devstack/bootstrap.sh --no-tools
+	@touch $(DEMO_READY)
 
 .PHONY: help
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+
+.PHONY: install
+install: $(READY) ## Install Freehold and the development tools into .venv; the other targets do this when needed
 
 .PHONY: demo
-demo: $(READY) ## Start Kubernetes and a Snowflake emulator, install Freehold and run a tour (KEEP=1 leaves it running)
+demo: $(DEMO_READY) ## Start Kubernetes and a Snowflake emulator, install Freehold and run a tour (KEEP=1 leaves it running)
 	@$(BIN)/python -m freehold_devstack.demo
 
 .PHONY: demo-cluster
-demo-cluster: $(READY) ## Run the demo with real nodes, images and cert-manager; needs root and Go
+demo-cluster: $(DEMO_READY) ## Run the demo with real nodes, images and cert-manager; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo --tier cluster
 
 .PHONY: demo-postgres
-demo-postgres: $(READY) ## Run a tour of PostgreSQL on CloudNativePG, with a failover and a restore; needs root and Go
+demo-postgres: $(DEMO_READY) ## Run a tour of PostgreSQL on CloudNativePG, with a failover and a restore; needs root and Go
 	@$(BIN)/python -m freehold_devstack.demo.postgres
 
 .PHONY: recording
@@ -42,48 +51,78 @@ screenshot: $(READY) ## Write the README's screenshot of the demo's access revie
 	@$(BIN)/python -m release.screenshot
 
 .PHONY: demo-down
-demo-down: $(READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
+demo-down: $(DEMO_READY) ## Stop a demo that KEEP=1 left running, and clean up after killed runs
 	@$(BIN)/devstack down --name demo
 
-# The markers and the depths are explained in tests/README.md.
-PYTEST = $(BIN)/pytest -q tests --ignore tests/reliability/chaos_postgres
+# tests/README.md explains the markers and the targets.
+PYTEST = $(BIN)/pytest -q --ignore tests/reliability/chaos_postgres
 CLUSTER = root or go or crash
 
 .PHONY: test
 test: $(READY) ## Run the fast tests, and every kind on a real API server (KIND=Pipe runs all tests of one kind)
 ifdef KIND
-	$(PYTEST) --kind '$(KIND)' -m 'not ($(CLUSTER) or client)' -n auto --maxprocesses 8
+	$(PYTEST) tests --kind '$(KIND)' -m 'not ($(CLUSTER) or client)' -n auto --maxprocesses 8
 else
 	@$(BIN)/python -m freehold_devstack.build.conda install kubernetes
-	$(PYTEST) -m 'not slow' -n auto --maxprocesses 8
+	$(PYTEST) tests -m 'not slow' -n auto --maxprocesses 8 --timeout 300
 endif
 
-# These tests often wait for servers, so use more workers than the two cores that the documented times assume.
+# The slow tests often wait for servers, so use more workers than the two cores that the documented times assume.
 WORKERS = 4
-CLUSTERS = 3
-OMITTED = $(CLUSTER) or exhaustive or client
+# Beside two other clusters, an API server that upgrades all CRDs can miss the webhook's deadline.
+CLUSTERS = 2
 
-.PHONY: test-slow
-test-slow: $(READY) ## Run the slow tests, with matrices only for the representative kinds; needs neither root nor Go
-	@$(BIN)/python -m freehold_devstack.build.conda install
-	$(PYTEST) -m 'slow and not ($(OMITTED))' -n $(WORKERS)
+.PHONY: test-core
+test-core: programs ## Run the slow tests that a merge requires, which tests/core.txt lists
+	$(PYTEST) $$(grep -v '^#' tests/core.txt) -m 'slow and not (root or go or exhaustive or client)' -n $(WORKERS)
 
-.PHONY: test-cluster
-test-cluster: test-prerequisites ## Run the end-to-end, cert-manager, CloudNativePG, alert and crash tests; needs root and Go
-	$(PYTEST) --ignore tests/unit --ignore tests/devstack/snowflake -m '$(CLUSTER)' -n $(CLUSTERS)
+.PHONY: test-nodes
+test-nodes: node-programs ## Install the chart on a real node with cert-manager, and test the demo there; needs root and Go
+	$(PYTEST) tests/e2e/test_demo.py
+
+PARTS = test test-unit test-integration test-reliability test-cluster test-e2e
+SLOW_WITHOUT_CLUSTER = -m 'slow and not ($(CLUSTER))' -n $(WORKERS)
 
 .PHONY: test-all
-test-all: OMITTED = $(CLUSTER)
-test-all: export DRILL_TEAMS = 8
-test-all: export MODEL_RUNS = 130
-test-all: export UPGRADE_ALL_KINDS = 1
-# Beside two other clusters, an API server that upgrades all CRDs can miss the webhook's deadline.
-test-all: CLUSTERS = 2
-test-all: test-prerequisites test test-slow test-cluster ## Run all tests with all cases, and real Snowflake clients; needs root and Go
+test-all: $(PARTS) ## Run `make test` and the following parts, which together have every test; needs root and Go
 
-.PHONY: test-prerequisites
-test-prerequisites: $(READY)
+.PHONY: test-unit
+test-unit: programs ## Run the slow tests in tests/unit and tests/devstack
+	$(PYTEST) tests/unit tests/devstack $(SLOW_WITHOUT_CLUSTER)
+
+.PHONY: test-integration
+test-integration: programs ## Run tests/integration, with the demo and real Snowflake clients
+	DRILL_TEAMS=8 $(PYTEST) tests/integration $(SLOW_WITHOUT_CLUSTER)
+
+.PHONY: test-reliability
+test-reliability: programs ## Run the property and model tests
+	MODEL_RUNS=130 $(PYTEST) tests/reliability $(SLOW_WITHOUT_CLUSTER)
+
+.PHONY: test-cluster
+test-cluster: cluster-programs ## Run the cert-manager, CloudNativePG, alert, browser and crash tests; needs root and Go
+	$(PYTEST) tests/devstack/cluster tests/integration tests/reliability -m '$(CLUSTER)' -n $(CLUSTERS)
+
+.PHONY: test-e2e
+test-e2e: cluster-programs ## Run the end-to-end tests on real nodes; needs root and Go
+	UPGRADE_ALL_KINDS=1 $(PYTEST) tests/e2e -n $(CLUSTERS)
+
+.PHONY: programs
+programs: $(READY)
+	@$(BIN)/python -m freehold_devstack.build.conda install
+
+.PHONY: node-programs
+node-programs: $(READY)
+	@$(BIN)/python -m tests.e2e.prepare --demo
+
+.PHONY: cluster-programs
+cluster-programs: $(READY)
 	@$(BIN)/python -m tests.e2e.prepare
+
+COVERED = tests -m 'not slow'
+
+.PHONY: coverage
+coverage: programs ## Report the branch coverage of `make test`, or of the tests in COVERED; no figure fails it
+	$(PYTEST) $(COVERED) -n auto --maxprocesses 8 --cov --cov-report term --cov-report html
 
 SHARD = 1/1
 
@@ -93,7 +132,7 @@ chaos: $(READY) ## Crash test: kill controllers at each request, and check that 
 
 .PHONY: chaos-postgres
 chaos-postgres: $(READY) ## Test real PostgreSQL servers under changes, restores, outages and controller crashes; needs root and Go
-	$(BIN)/pytest tests/reliability/chaos_postgres -v --durations=0
+	$(BIN)/pytest tests/reliability/chaos_postgres -v --durations=0 --timeout 3600
 
 SEED := $(shell date +%s)
 MINUTES = 30
@@ -108,7 +147,8 @@ soak: $(READY) ## Soak test: RESOURCES for MINUTES under edits, drift, faults an
 
 .PHONY: fuzz
 fuzz: $(READY) ## Fuzz the webhook, CASES statements and the lifecycle of every kind, or of those in KIND (SEED=n repeats a run)
-	FUZZ_CASES=100000 FUZZ_SEED=$(SEED) $(BIN)/pytest tests/unit/webhook/test_fuzz.py -q --show-capture=no
+	FUZZ_CASES=100000 FUZZ_SEED=$(SEED) $(BIN)/pytest tests/unit/webhook/test_fuzz.py -q --show-capture=no --timeout 3600
+	$(BIN)/pytest tests/unit tests/devstack/snowflake -m hypothesis -q --hypothesis-profile random --hypothesis-seed $(SEED)
 	$(BIN)/python -m tests.reliability.properties --cases $(CASES) --seed $(SEED) $(KIND:%=--kind %)
 
 MODEL = tests/reliability/model
@@ -118,7 +158,7 @@ COMMITS = $(MODEL)/estate/test_model.py::test_commits_lose_no_data_and_leave_no_
 .PHONY: model
 model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults (SEED=n repeats a run)
 	@echo SEED=$(SEED)
-	@export MODEL_RUNS=5000 MODEL_SEED=$(SEED); \
+	@export MODEL_RUNS=5000 MODEL_SEED=$(SEED) PYTEST_TIMEOUT=7200; \
 	$(BIN)/pytest $(MODEL) --ignore $(MODEL)/estate --ignore $(MODEL)/spellings -q & objects=$$!; \
 	$(BIN)/pytest $(MODEL)/spellings $(MODEL)/estate --deselect $(COMMITS) -q & spellings=$$!; \
 	$(BIN)/pytest $(COMMITS) -q -s; failed=$$?; \
@@ -207,8 +247,12 @@ lock-clients: $(READY) ## Resolve the environments of Permifrost, SnowDDL and db
 lock-javascript: $(READY) ## Resolve the report's layout library from cli/package.json into cli/deno.lock
 	cd cli && DENO_NO_UPDATE_CHECK=1 DENO_TLS_CA_STORE=system,mozilla ../$(BIN)/deno install --lockfile-only
 
+# Renovate runs the command in the header of the lock file. It requires `=` in options, and rejects --no-annotate.
+LOCK_ARGUMENTS = --universal --generate-hashes --python-version=3.11 --all-extras \
+    $(foreach name,freehold freehold-webhook freehold-controllers freehold-cli freehold-devstack,--no-emit-package=$(name)) \
+    $(sort $(PROJECTS))
+
 .PHONY: lock
 lock: $(READY) ## Resolve the dependencies into requirements.lock
-	$(COMPILE) \
-	    $(foreach name,freehold freehold-webhook freehold-controllers freehold-cli freehold-devstack,--no-emit-package $(name)) \
-	    --output-file $(LOCK) $(MEMBERS:%=%/pyproject.toml) --group pyproject.toml:dev --all-extras
+	$(BIN)/uv pip compile --quiet $(UPGRADE) $(LOCK_ARGUMENTS) --output-file=$(LOCK) \
+	    --custom-compile-command='uv pip compile $(LOCK_ARGUMENTS) --output-file=requirements.lock'

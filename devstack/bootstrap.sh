@@ -1,8 +1,11 @@
 #!/bin/sh
 # Creates .venv: installs uv from PyPI if needed, the packages in requirements.lock with hash checks, and the
-# workspace packages in editable mode. make runs this whenever the lock or a pyproject.toml changes.
+# repository's own packages in editable mode. make runs this whenever the lock or a pyproject.toml changes.
+# With --no-tools, it adds only the dependencies of those packages, which is enough for the demos.
 set -eu
 cd "$(dirname "$0")/.."
+
+option=${1-}
 
 fail() { printf '%s\n' "bootstrap: $1" >&2; exit 1; }
 
@@ -17,10 +20,10 @@ install_debian() { # PACKAGE...: install with apt if possible, otherwise print i
     fi
 }
 
-find_python() { # prints the first interpreter that is new enough
+find_python() { # prints the first interpreter that the locked packages have wheels for
     for candidate in python3 python3.14 python3.13 python3.12 python3.11; do
         if command -v "$candidate" >/dev/null &&
-            "$candidate" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
+            "$candidate" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' 2>/dev/null; then
             command -v "$candidate"
             return
         fi
@@ -28,8 +31,9 @@ find_python() { # prints the first interpreter that is new enough
     return 1
 }
 
-python=$(find_python) || { install_debian python3 python3-venv; python=$(find_python); } ||
-    fail "Python 3.11 or newer is needed. Install it, put it on PATH, then run this again."
+command -v python3 >/dev/null || find_python >/dev/null || install_debian python3 python3-venv
+python=$(find_python) ||
+    fail "Python 3.11 to 3.14 is needed. Install it, put it on PATH, then run this again."
 
 new_enough() { # UV
     case $("$1" --version 2>/dev/null) in
@@ -76,14 +80,22 @@ fi
 VIRTUAL_ENV=$PWD/.venv
 export VIRTUAL_ENV
 echo "bootstrap: installing Python packages"
-output=$("$uv" pip sync --quiet --require-hashes --no-build --compile-bytecode requirements.lock 2>&1) || case $output in
+if [ "$option" = --no-tools ]; then
+    sed -n 's/^name = "\(.*\)"/\1/p' ./*/pyproject.toml >.venv/own-packages.txt
+    set -- install hatchling --constraint requirements.lock --all-extras --no-sources --excludes .venv/own-packages.txt
+    for project in */pyproject.toml; do
+        set -- "$@" --requirement "$project"
+    done
+else
+    set -- sync requirements.lock
+fi
+output=$("$uv" pip "$@" --quiet --require-hashes --no-build --compile-bytecode 2>&1) || case $output in
     *"usable wheel"* | *"binary distribution"* | *"compatible wheel"*)
         fail "a Python package has no build for $("$python" --version) on $(uname -sm):
 $output
-Use Python 3.11 to 3.13 on Linux with glibc 2.28 or later or on a Mac with Apple silicon, or use a Debian container." ;;
+Use Python 3.11 to 3.14 on Linux with glibc 2.28 or later or on a Mac with Apple silicon, or use a Debian container." ;;
     *) fail "Python packages could not be installed:
 $output
 $network" ;;
 esac
 "$uv" pip install --quiet --no-deps --no-build-isolation -e shared -e webhook -e controllers -e cli -e devstack
-touch .venv/.ready

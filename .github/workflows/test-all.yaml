@@ -1,4 +1,4 @@
-# All tests with all their cases, which take too long for a pull request. See release/README.md.
+# All tests, which take too long for a pull request. See release/README.md.
 name: Test all
 
 on:
@@ -14,12 +14,18 @@ concurrency: test-all
 jobs:
   test-all:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 90 # with the builds
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [test, test-unit, test-integration, test-reliability, test-cluster, test-e2e]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
       # The runner's Go downloads the toolchain that go.mod requires.
-      - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make test-all
+      - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make test-all PARTS="$PART"
+        env:
+          PART: ${{ matrix.part }}
 
   chaos-postgres:
     runs-on: ubuntu-24.04

@@ -30,19 +30,19 @@ jobs:
         with: {persist-credentials: false}
       - run: make test
 
-  test-slow:
+  test-core:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - run: make test-slow
+      - run: make test-core
 
-  test-cluster:
+  test-nodes:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
       # The runner's Go downloads the toolchain that go.mod requires.
-      - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make test-cluster
+      - run: sudo env "PATH=$PATH" GOTOOLCHAIN=auto make test-nodes

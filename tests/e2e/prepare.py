@@ -1,7 +1,12 @@
-"""The first step of `make test-cluster`: check for root and Go, then install and build all that its tests need.
+"""`python -m tests.e2e.prepare`: check for root and Go, then install and build what the tests on real nodes need.
 
-Tests can build their own prerequisites, but that would take CPU from the clusters of concurrent tests.
+Tests can build their own prerequisites, but that would count against their time limit, and take CPU from the clusters
+of concurrent tests.
 """
+
+from typing import Annotated
+
+import typer
 
 from freehold_devstack.base import prerequisites
 from freehold_devstack.base.errors import exit_on_error
@@ -15,11 +20,14 @@ OLD_VERSION = "0.0.1"
 """Version of the chart and images that test_release.py upgrades from."""
 
 
-def main() -> None:
+def main(*, demo: Annotated[bool, typer.Option(help="Build only what test_demo.py needs.")] = False) -> None:
     """Build everything that is not in the cache."""
     with exit_on_error():
         prerequisites.ensure(Tier.CLUSTER)
         images.pause_image(programs.ensure())
+        images.project_images(REPOSITORY)
+        if demo:
+            return
         prerequisites.ensure_promtool()
         prerequisites.ensure_prometheus()
         prerequisites.ensure_chromium()
@@ -29,9 +37,9 @@ def main() -> None:
         conda.SEAWEEDFS.ensure()
         conda.PUBLISHING.ensure()
         conda.KUBERNETES.ensure()  # `make publish` runs its helm
-        images.project_images(REPOSITORY, (*images.TARGETS, images.EMULATOR))
+        images.project_images(REPOSITORY, (images.EMULATOR,))
         images.project_images(REPOSITORY, tag=OLD_VERSION)
 
 
 if __name__ == "__main__":
-    main()
+    typer.run(main)

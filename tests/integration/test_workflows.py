@@ -2,6 +2,7 @@
 
 import re
 import subprocess
+import tomllib
 from pathlib import Path
 from typing import Any
 
@@ -53,9 +54,25 @@ def test_no_expression_is_pasted_into_script(workflow: Path) -> None:
 
 @workflows
 def test_make_help_lists_every_target_that_is_run(workflow: Path) -> None:
-    targets = set(re.findall(r"\bmake ([a-z-]+)", "\n".join(step_values(workflow, "run"))))
+    targets = set(re.findall(r"\bmake ([a-z0-9-]+)", "\n".join(step_values(workflow, "run"))))
     assert targets
     assert targets <= set(re.findall(r"^  make (\S+)", make("help").stdout, re.MULTILINE))
+
+
+def matrix_of(workflow: str, job: str) -> Any:
+    jobs = yaml.safe_load((REPOSITORY / ".github/workflows" / workflow).read_text())["jobs"]
+    return jobs[job]["strategy"]["matrix"]
+
+
+def test_nightly_workflow_runs_every_part_of_test_all() -> None:
+    (parts,) = re.findall(r"^PARTS = (.*)", (REPOSITORY / "Makefile").read_text(), re.MULTILINE)
+    assert matrix_of("test-all.yaml", "test-all")["part"] == parts.split()
+
+
+def test_oldest_tested_python_is_the_oldest_supported() -> None:
+    project = tomllib.loads((REPOSITORY / version.SOURCE).read_text())["project"]
+    oldest, _newest = matrix_of("python.yaml", "test")["python"]
+    assert project["requires-python"] == f">={oldest}"
 
 
 def test_environment_of_verify_workflow_is_complete_login(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -74,7 +74,7 @@ def run(command: str, environment: Mapping[str, str], script: str = "") -> subpr
 
 def make(target: str, **variables: str) -> subprocess.CompletedProcess[str]:
     # Do not rebuild the virtual environment that runs this test.
-    command = f"{shutil.which('make')} --old-file=.venv/.ready {target}"
+    command = f"{shutil.which('make')} --old-file=.venv/.demo-ready {target}"
     return run(command, USER_ENV | {"FREEHOLD_CACHE": str(cache.folder())} | variables)
 
 

@@ -1,7 +1,6 @@
 """Tests that the version is copied from a single source."""
 
 import shutil
-import tomllib
 from pathlib import Path
 
 import pytest
@@ -22,6 +21,6 @@ def test_a_new_version_fails_the_check_until_it_is_copied_everywhere(tmp_path: P
         assert (tmp_path / name).read_text() == (REPOSITORY / name).read_text().replace(version.current(), "98.7.6")
 
 
-def test_every_workspace_member_gets_the_version() -> None:
-    members = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["tool"]["uv"]["workspace"]["members"]
-    assert {f"{each}/pyproject.toml" for each in members} <= {version.SOURCE, *version.COPIES}
+def test_every_distribution_gets_the_version() -> None:
+    projects = {str(file.relative_to(REPOSITORY)) for file in REPOSITORY.glob("*/pyproject.toml")}
+    assert projects == {name for name in (version.SOURCE, *version.COPIES) if name.endswith("pyproject.toml")}

@@ -8,13 +8,14 @@ import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated
+from zipfile import ZipFile
 
 import typer
 
 from freehold_devstack.cluster.controlplane import prebuilt_binaries
 from release import REPOSITORY, version
 
-PACKAGES = ("shared", "webhook", "controllers", "cli")
+LAYOUT_LIBRARY = "freehold_cli/report/dagre.js"
 
 NAMESPACE = "freehold-system"
 
@@ -45,9 +46,10 @@ def write(
 
 def build(output: Path, registry: str) -> None:
     """Build the wheels, the charts and the manifest in an empty folder."""
+    _build_cli_wheel(output)
+    for package in ("shared", "webhook", "controllers"):
+        _build_wheel(package, output)
     helm = prebuilt_binaries().path("helm")
-    for package in PACKAGES:
-        run(sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={output}", directory=package)
     run(helm, "package", "charts/freehold", f"--destination={output}")
     (chart,) = output.glob("*.tgz")
     run(helm, "package", "charts/freehold-crds", f"--destination={output}")
@@ -57,6 +59,25 @@ def build(output: Path, registry: str) -> None:
     ).stdout
     preamble = PREAMBLE.format(version=version.current(), registry=registry, namespace=NAMESPACE)
     (output / "freehold.yaml").write_text(preamble + objects)
+
+
+def _build_wheel(package: str, output: Path) -> str:
+    """Build the wheel of a folder of the repository, and return the messages of the build."""
+    command = (sys.executable, "-m", "hatchling", "build", "--target=wheel", f"--directory={output}")
+    return run(*command, directory=package).stderr
+
+
+def _build_cli_wheel(output: Path) -> None:
+    """Build the CLI's wheel. Exit if it lacks the layout library, because its build hook only warns."""
+    messages = _build_wheel("cli", output)
+    (wheel,) = output.glob("freehold_cli-*.whl")
+    with ZipFile(wheel) as archive:
+        has_library = LAYOUT_LIBRARY in archive.namelist()
+    if not has_library:
+        raise SystemExit(
+            f"{wheel.name} cannot be released without {LAYOUT_LIBRARY}, which the report's graphs need. "
+            f"Run this again with access to the npm registry. The build printed:\n{messages}"
+        )
 
 
 def write_checksums(folder: Path) -> Path:

@@ -3,38 +3,82 @@
 import os
 import re
 import shutil
+import socket
 import subprocess
 import sys
+import tomllib
+from base64 import b64encode
+from collections.abc import Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from threading import Thread
 from zipfile import ZipFile
 
 import pytest
 
 from freehold_cli.report.library import read_layout_library
+from release import dist
 from tests.harness.paths import ROOT
 
 LIBRARY = "freehold_cli/report/dagre.js"
+
+REFUSING_REGISTRY = "http://127.0.0.1:1"
 
 
 @pytest.fixture
 def project(tmp_path: Path) -> Path:
     """The build files of the CLI, as in a new clone."""
+    folder = tmp_path / "cli"
+    (folder / "src" / LIBRARY).parent.mkdir(parents=True)
+    (folder / "src/freehold_cli/__init__.py").touch()
     for name in ("pyproject.toml", "hatch_build.py", "package.json", "deno.lock"):
-        shutil.copy(ROOT / "cli" / name, tmp_path)
-    (tmp_path / ".gitignore").write_text("dagre.js\n")
-    (tmp_path / "src" / LIBRARY).parent.mkdir(parents=True)
-    return tmp_path
+        shutil.copy(ROOT / "cli" / name, folder)
+    (folder / ".gitignore").write_text("dagre.js\n")
+    return folder
 
 
 def build(project: Path, **variables: str) -> subprocess.CompletedProcess[str]:
     """Build a wheel with no program on PATH, and so without Node.js."""
     command = (sys.executable, "-m", "hatchling", "build", "--target=wheel")
     environment = os.environ | {"PATH": ""} | variables
-    return subprocess.run(command, cwd=project, env=environment, capture_output=True, text=True, check=False)
+    return subprocess.run(
+        command, cwd=project, env=environment, capture_output=True, text=True, check=False, timeout=60
+    )
+
+
+def build_without_library(project: Path, registry: str) -> str:
+    """Check that a build succeeds with a warning and without the library, and return its messages."""
+    result = build(project, NPM_CONFIG_REGISTRY=registry)
+    assert result.returncode == 0, result.stderr
+    assert "reports will have no graphs" in result.stderr
+    with ZipFile(next(project.glob("dist/*.whl"))) as wheel:
+        assert LIBRARY not in wheel.namelist()
+    return result.stderr
+
+
+@contextmanager
+def serve_registry(status: int) -> Iterator[tuple[str, list[tuple[str, str]]]]:
+    """Yield the address of a server that answers with a status, and the path and Authorization of its requests."""
+    requests: list[tuple[str, str]] = []
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            requests.append((self.path, self.headers.get("Authorization", "")))
+            self.send_response(status)
+            self.end_headers()
+            self.wfile.write(b"not the archive")
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"127.0.0.1:{server.server_port}", requests
+        finally:
+            server.shutdown()
 
 
 def test_wheel_has_library_with_license_and_second_build_needs_no_registry(project: Path) -> None:
-    for result in (build(project), build(project, NPM_CONFIG_REGISTRY="http://127.0.0.1:1")):
+    for result in (build(project), build(project, NPM_CONFIG_REGISTRY=REFUSING_REGISTRY)):
         assert result.returncode == 0, result.stderr
     with ZipFile(next(project.glob("dist/*.whl"))) as wheel:
         script = wheel.read(LIBRARY).decode()
@@ -51,3 +95,77 @@ def test_download_that_differs_from_changed_lock_file_fails_the_build(project: P
     assert result.returncode == 1
     assert "checksum" in result.stderr
     assert not list(project.glob("dist/*"))
+
+
+def test_other_content_from_the_registry_fails_the_build(project: Path) -> None:
+    with serve_registry(200) as (address, _):
+        result = build(project, NPM_CONFIG_REGISTRY=f"http://{address}")
+    assert result.returncode == 1
+    assert "checksum" in result.stderr
+
+
+def test_version_that_is_not_locked_fails_the_build(project: Path) -> None:
+    (project / "package.json").write_text('{"dependencies": {"@dagrejs/dagre": "0.0.1"}}')
+    result = build(project, NPM_CONFIG_REGISTRY=REFUSING_REGISTRY)
+    assert result.returncode == 1
+    assert "make lock-javascript" in result.stderr
+
+
+def test_build_needs_no_package_that_lacks_a_wheel_on_some_platform(project: Path) -> None:
+    assert tomllib.loads((project / "pyproject.toml").read_text())["build-system"]["requires"] == ["hatchling"]
+
+
+# The resolver rejects a name with an exclamation mark without a query to a name server.
+@pytest.mark.parametrize("registry", [REFUSING_REGISTRY, "https://npm!.invalid", "not a URL"])
+def test_unreachable_registry_gives_wheel_without_library(project: Path, registry: str) -> None:
+    build_without_library(project, registry)
+
+
+@pytest.mark.parametrize("status", [403, 404])
+def test_error_from_registry_gives_wheel_without_library(project: Path, status: int) -> None:
+    with serve_registry(status) as (address, _):
+        assert f"HTTP Error {status}" in build_without_library(project, f"http://{address}")
+
+
+def test_silent_registry_gives_wheel_without_library_after_a_timeout(project: Path) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        assert "timed out" in build_without_library(project, f"http://127.0.0.1:{listener.getsockname()[1]}")
+
+
+def test_password_of_a_mirror_is_sent_and_not_printed(project: Path) -> None:
+    with serve_registry(404) as (address, requests):
+        messages = build_without_library(project, f"http://jo:secret%21@{address}/npm/")
+    ((path, authorization),) = requests
+    assert path.startswith("/npm/@dagrejs/dagre/-/dagre-")
+    assert authorization == f"Basic {b64encode(b'jo:secret!').decode()}"
+    assert "secret" not in messages
+
+
+def test_library_of_other_manifests_is_removed_if_the_download_fails(project: Path) -> None:
+    stale = project / "src" / LIBRARY
+    stale.write_text("// Written by hatch_build.py from the manifests with the SHA-256 0.\n")
+    build_without_library(project, REFUSING_REGISTRY)
+    assert not stale.exists()
+
+
+@pytest.mark.parametrize("options", [(), ("--editable",)], ids=["wheel", "editable"])
+def test_installation_succeeds_without_registry_and_reinstall_adds_library(
+    project: Path, tmp_path: Path, options: tuple[str, ...]
+) -> None:
+    uv = Path(sys.executable).with_name("uv")
+    target = tmp_path / "installed"
+    command = (uv, "pip", "install", "--python", sys.executable, "--target", target, "--no-deps", "--no-sources")
+    library = (project / "src" if options else target) / LIBRARY
+    environment = os.environ | {"NPM_CONFIG_REGISTRY": REFUSING_REGISTRY}
+    subprocess.run((*command, *options, project), env=environment, check=True)
+    assert not library.exists()
+    subprocess.run((*command, "--reinstall", *options, project), check=True)
+    assert library.exists()
+
+
+def test_release_fails_without_library(project: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(dist, "REPOSITORY", project.parent)
+    monkeypatch.setenv("NPM_CONFIG_REGISTRY", REFUSING_REGISTRY)
+    with pytest.raises(SystemExit, match=r"(?s)cannot be released without .*dagre\.js.*NPM_CONFIG_REGISTRY"):
+        dist.write(tmp_path / "release", "registry.example")
+    assert not (tmp_path / "release").exists()

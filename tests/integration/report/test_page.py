@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache
-from itertools import pairwise
+from itertools import chain, pairwise, product
 from random import Random
 
 import pytest
@@ -13,6 +13,7 @@ from selenium.webdriver.common.keys import Keys
 
 from freehold.base.identifiers import qualified_as_needed, quote
 from freehold.kube.objects import Key
+from freehold_cli.report import library
 from freehold_cli.report.changes import compare
 from freehold_cli.report.review import review
 from freehold_cli.report.snapshot import Drift, Snapshot
@@ -25,6 +26,7 @@ pytestmark = pytest.mark.root
 
 NODE_NAMES = ".node text:not(.caption)"
 READERS = "Users with access"
+ACCESS_PATHS = "Why they have access"
 JANES_PATH = "JANE holds TEAM, which holds READER, which has SELECT on D.S.PAYROLL."
 
 
@@ -39,6 +41,13 @@ def shared_page(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Page]:
 def page(shared_page: Page) -> Iterator[Page]:
     yield shared_page
     assert (shared_page.take_errors(), shared_page.take_requests()) == ([], [])
+
+
+@pytest.fixture
+def text_page(page: Page, monkeypatch: pytest.MonkeyPatch) -> Page:
+    """The page of a CLI that was built without the layout library."""
+    monkeypatch.setattr(library, "LIBRARY", page.folder / "missing.js")
+    return page
 
 
 @cache
@@ -181,6 +190,66 @@ def test_cluster_adds_resources_drift_and_undeclared_grants(page: Page) -> None:
     assert page.texts(".facts dd") == ["ACCOUNTADMIN", "Table hr/payroll", "comment differs"]
     assert page.rows(READERS)[0]["Undeclared on this path"] == "TEAM to JANE"
     assert page.rows("Grants on this table")[0]["Declared by"] == "RoleAccess hr/reader"
+
+
+@pytest.mark.parametrize(
+    ("view", "chooser", "title"),
+    [
+        (("table", "D.S.PAYROLL"), "#access", ACCESS_PATHS),
+        (("schema", "D.S"), "#access", ACCESS_PATHS),
+        (("user", "JANE"), "#reach", "Paths to data"),
+        (("role", "READER"), "#holders", "Paths from its holders"),
+    ],
+)
+def test_without_library_a_table_has_every_path_of_the_graph(
+    page: Page, monkeypatch: pytest.MonkeyPatch, view: tuple[str, str], chooser: str, title: str
+) -> None:
+    snapshot = replace(payroll("GRANT ROLE READER TO USER JANE"), has_cluster=True)
+    page.open(snapshot)
+    page.visit(*view)
+    assert page.texts(NODE_NAMES)
+    assert library.HOW_TO_GET_GRAPHS not in page.find("main").text
+    expected = {}
+    for option in page.texts(f"{chooser} option")[1:]:
+        page.click(f"{chooser} option", option)
+        name = option.rpartition(" (")[0]
+        expected[name] = " ".join(page.texts(f"section:has({chooser}) .selection li"))
+
+    monkeypatch.setattr(library, "LIBRARY", page.folder / "missing.js")
+    page.open(snapshot)
+    page.visit(*view)
+    assert library.HOW_TO_GET_GRAPHS in page.find(f"section:has({chooser})").text
+    assert not page.texts(".canvas, .selection:not([hidden])")
+    page.start_printing()
+    assert {row["Name"]: row["Paths"] for row in page.rows(title)} == expected
+
+
+def test_without_library_a_link_selects_a_user_and_shows_the_required_privileges(text_page: Page) -> None:
+    text_page.open(payroll())
+    text_page.visit("user", "JANE")
+    text_page.click('table[aria-label="Readable tables and views"] a', "D.S.PAYROLL")
+    text_page.wait_for("D.S.PAYROLL")
+    *paths, database, schema = text_page.texts(".selection p")
+    assert JANES_PATH in paths
+    assert database.startswith("Required privilege on database D: USAGE")
+    assert schema.startswith("Required privilege on schema D.S: USAGE")
+    text_page.click("#access option", "All")
+    assert not text_page.find(".selection").is_displayed()
+
+
+def test_without_library_many_paths_are_listed_as_their_steps(text_page: Page) -> None:
+    levels = [(f"A{number}", f"B{number}") for number in range(5)]
+    statements = [f"CREATE ROLE {role}" for role in chain.from_iterable(levels)]
+    steps = []
+    for holders, roles in pairwise([("TEAM",), *levels, ("READER",)]):
+        for holder, role in product(holders, roles):
+            statements.append(f"GRANT ROLE {role} TO ROLE {holder}")
+            steps.append(f"{holder} holds {role}.")
+    text_page.open(payroll(*statements))
+    text_page.visit("table", "D.S.PAYROLL")
+    (paths,) = (row["Paths"] for row in text_page.rows(ACCESS_PATHS) if row["Name"] == "JANE")
+    assert paths.startswith("More than 25 paths")
+    assert [step for step in steps if step not in paths] == []
 
 
 def _sql_names(users: set[str]) -> set[str]:

@@ -21,6 +21,7 @@ from freehold_cli.options import DEFAULT_REPORT, LoginOptions, ReportFormat, Rep
 from freehold_cli.plan.review.sections import Section, access_items
 from freehold_cli.plan.review.text import format_sections
 from freehold_cli.report.changes import Changes, compare
+from freehold_cli.report.library import HOW_TO_GET_GRAPHS, has_layout_library
 from freehold_cli.report.output_file import check_writable, write_private
 from freehold_cli.report.page import render
 from freehold_cli.report.reader import read_snapshot
@@ -44,6 +45,8 @@ def write_report(login: LoginOptions, options: ReportOptions) -> None:
         console.out.print(console.escape_unprintable(f"Wrote {out}."), markup=False)
     else:
         _print_summary(console.err, snapshot, findings, changes)
+    if options.output is ReportFormat.HTML and not has_layout_library():
+        console.warning(f"the report shows paths as text, because the CLI was built without npm. {HOW_TO_GET_GRAPHS}")
     if changes:
         for each in changes.warnings:
             console.warning(each)

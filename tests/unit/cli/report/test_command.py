@@ -21,6 +21,7 @@ from freehold_cli.importers.access import listing
 from freehold_cli.login import session
 from freehold_cli.main import app
 from freehold_cli.options import DEFAULT_REPORT
+from freehold_cli.report import library
 from freehold_cli.report.output_file import write_private
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import granted_account, run_cli
@@ -62,6 +63,20 @@ def test_page_replaces_the_file_and_only_its_owner_can_read_it() -> None:
     assert result.stdout.endswith("Wrote freehold-report.html.\n")
     assert ["<html" in each for each in files().values()] == [True]
     assert DEFAULT_REPORT.stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize(
+    ("has_library", "output", "warnings"), [(False, "html", 1), (False, "json", 0), (True, "html", 0)]
+)
+def test_only_a_page_without_graphs_has_a_warning_with_the_remedy(
+    monkeypatch: pytest.MonkeyPatch, has_library: bool, output: str, warnings: int
+) -> None:
+    monkeypatch.setattr(library, "LIBRARY", Path("dagre.js"))
+    if has_library:
+        Path("dagre.js").write_text("var dagre = {};")
+    result = report(granted_account(), "-o", output)
+    assert result.exit_code == 0
+    assert result.stderr.count(library.HOW_TO_GET_GRAPHS) == warnings
 
 
 def test_refused_login_promises_no_retry_and_names_no_secret() -> None:

@@ -26,6 +26,7 @@ from freehold.snowflake.kinds.grants.access_grants import CONTAINER_TYPES, Grant
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.importers.grants import why_left_alone
 from freehold_cli.report.changes import Changes
+from freehold_cli.report.library import HOW_TO_GET_GRAPHS
 from freehold_cli.report.review import Cell, Finding, Path, PrincipalList
 from freehold_cli.report.snapshot import Securable, Snapshot, User
 
@@ -44,6 +45,7 @@ def build_data(snapshot: Snapshot, findings: list[Finding], changes: Changes | N
         "hasCluster": snapshot.has_cluster,
         "incomplete": snapshot.incomplete,
         "limits": snapshot.limits,
+        "howToGetGraphs": HOW_TO_GET_GRAPHS,
         "grantCount": len(snapshot.graph.grants),
         **_Encoder(snapshot).encode(findings, changes),
     }

@@ -20,6 +20,7 @@ _SCRIPTS = (
     "links",
     "table",
     "collapse",
+    "paths",
     "graph",
     "search",
     "object",

@@ -40,6 +40,12 @@ class Neighborhood {
     return new Neighborhood(this.root, usable.edges.filter((each) => passed.has(this.far(each))), this.inward);
   }
 
+  /** Return the part between the root and an entity. Unlike `between`, it does not visit the other edges. */
+  leadingTo(entity) {
+    const passed = [...walk(entity, (node) => this.nearer(node)).keys()];
+    return new Neighborhood(this.root, passed.flatMap((node) => this.byFar.get(node) ?? []), this.inward);
+  }
+
   /** Return up to `limit` paths between the root and an entity, each as its edges. The first is a shortest one. */
   listPaths(entity, limit) {
     const found = [];

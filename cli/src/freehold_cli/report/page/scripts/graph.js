@@ -6,12 +6,12 @@ const NODE = { height: 40, padding: 11, text: 190 };
 const SMALLEST_SCALE = 0.72;
 /** A neighborhood with more edges is drawn with only its shortest paths. */
 const MOST_EDGES = 40;
-const LISTED_PATHS = { open: 3, most: 25 };
 /** The number of entities that one click takes out of a group. */
 const EXPANDED_AT_ONCE = 10;
 
 /**
- * Return a card with a graph, or false if there are no edges. The address keeps the selection.
+ * Return a card with a graph, or with a table if dagre is missing, or false if there are no edges.
+ * The address keeps the selection.
  * @param {object} graph
  * @param {Neighborhood} graph.neighborhood
  * @param {(edge: Edge, selected: Entity) => boolean} [graph.applies] False for an edge that gives an entity nothing.
@@ -19,15 +19,13 @@ const EXPANDED_AT_ONCE = 10;
  */
 function graphCard({ id, title, description, neighborhood, applies = () => true, explain = () => null }) {
   if (!neighborhood.edges.length) return false;
-  const choices = [...neighborhood.paths.keys()].slice(1);
-  const findChoice = (key) => choices.find((each) => keyOf(each) === key);
+  if (typeof dagre === "undefined") return pathTable({ id, title, description, neighborhood, applies, explain });
+  const choices = listEntities(neighborhood);
   const isLarge = neighborhood.edges.length > MOST_EDGES;
   const expanded = new Set();
-  let selected = findChoice(currentRoute().parameters.select);
+  let selected = choices.find((entity) => keyOf(entity) === currentRoute().parameters.select);
 
-  choices.sort((a, b) => isRole(a) - isRole(b) || compareText(a.name, b.name));
-  const options = [["", "All"], ...choices.map((each) => [keyOf(each), `${each.name} (${each.type.toLowerCase()})`])];
-  const [label, chooser] = dropDown({ id, label: "Paths of", options, choose: (key) => select(findChoice(key)) });
+  const [label, chooser] = entityChooser(id, choices, select);
   const canvas = html("div", { class: "canvas scroll" });
   const panel = html("div", { class: "selection", role: "status" });
   const reset = button("Reset", () => {
@@ -89,27 +87,6 @@ function highlight(nodes, lines, part, selected) {
   for (const line of lines) {
     line.element.classList.add(line.edges.some((each) => edges.has(each)) ? "highlighted" : "dimmed");
   }
-}
-
-/** Return the paths of the selected entity as sentences. */
-function describePaths(part, selected) {
-  function describe(edge) {
-    const sources = unique((edge.grants ?? [edge]).map((each) => each.source));
-    const source = report.hasCluster && muted(" (", enumerate(sources, 3), ")");
-    if (!edge.grants) return ["holds ", link(edge.to), source];
-    const on = edge.onContents ? " on tables or views in " : " on ";
-    return ["has ", enumerate(privilegesOf(edge.grants)), on, link(edge.to), source];
-  }
-  const { open, most } = LISTED_PATHS;
-  const paths = part.listPaths(selected, most + 1);
-  const sentence = (path) => html("li", {}, link(path[0].from), " ", separated(path.map(describe), ", which "), ".");
-  const items = paths.slice(0, most).map(sentence);
-  const rest = html("ol", { start: open + 1 }, items.slice(open));
-  return [
-    strong(paths.length > most ? `More than ${most} paths` : count(paths.length, "path")),
-    html("ol", {}, items.slice(0, open)),
-    items.length > open && html("details", {}, html("summary", {}, count(items.length - open, "more path")), rest),
-  ];
 }
 
 // --- Layout ---

@@ -9,9 +9,10 @@ const MORE_ROWS = 500;
  * @param {Row[]} table.rows
  * @param {[string, (row: Row) => Content][]} table.columns The heading and the cell of each. False is left out.
  * @param {number} [table.limit] The number of rows that are shown at first.
+ * @param {Content} [table.tools] Further controls beside the heading.
  * @template Row
  */
-function tableCard({ title, description, rows, columns, limit = FIRST_ROWS }) {
+function tableCard({ title, description, rows, columns, limit = FIRST_ROWS, tools }) {
   const heading = [title, " ", badge(formatNumber(rows.length))];
   if (!rows.length) return card({ title: heading, description, tools: muted("None") });
   columns = columns.filter(Boolean);
@@ -58,8 +59,8 @@ function tableCard({ title, description, rows, columns, limit = FIRST_ROWS }) {
   const table = html("table", { "aria-label": title }, html("thead", {}, html("tr", {}, headers)), body);
   // main.js passes these events of the window on to each table.
   configure(table, { beforeprint: () => draw(Infinity), afterprint: () => draw(limit) });
-  const tools = [rows.length > FIRST_ROWS && filter, save];
-  return card({ title: heading, description, tools }, html("div", { class: "scroll" }, table), footer);
+  const controls = [tools, rows.length > FIRST_ROWS && filter, save];
+  return card({ title: heading, description, tools: controls }, html("div", { class: "scroll" }, table), footer);
 }
 
 /**

@@ -16,7 +16,7 @@ UV = Path(sys.executable).with_name("uv")
 
 
 def _install(folder: Path, *requirements: str) -> Path:
-    """Install workspace packages into a new virtual environment, constrained by the lock file."""
+    """Install packages of the repository into a new virtual environment, constrained by the lock file."""
     environment = folder / "environment"
     subprocess.run([UV, "venv", "--quiet", "--python", sys.executable, environment], check=True)
     subprocess.run(

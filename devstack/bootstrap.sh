@@ -1,7 +1,7 @@
 #!/bin/sh
 # Creates .venv: installs uv from PyPI if needed, the packages in requirements.lock with hash checks, and the
 # repository's own packages in editable mode. make runs this whenever the lock or a pyproject.toml changes.
-# With --no-tools, it adds only the dependencies of those packages, which is enough for the demos.
+# With --no-tools, it adds only what those packages need to build and run, which is enough for the demos.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -82,7 +82,7 @@ export VIRTUAL_ENV
 echo "bootstrap: installing Python packages"
 if [ "$option" = --no-tools ]; then
     sed -n 's/^name = "\(.*\)"/\1/p' ./*/pyproject.toml >.venv/own-packages.txt
-    set -- install hatchling --constraint requirements.lock --all-extras --no-sources --excludes .venv/own-packages.txt
+    set -- install hatchling deno --constraint requirements.lock --all-extras --no-sources --excludes .venv/own-packages.txt
     for project in */pyproject.toml; do
         set -- "$@" --requirement "$project"
     done

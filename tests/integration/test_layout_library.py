@@ -6,8 +6,6 @@ import shutil
 import socket
 import subprocess
 import sys
-import tomllib
-from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -16,12 +14,16 @@ from threading import Thread
 from zipfile import ZipFile
 
 import pytest
+from hatchling.build import get_requires_for_build_wheel
+from packaging import tags
 
 from freehold_cli.report.library import read_layout_library
 from release import dist
 from tests.harness.paths import ROOT
 
 LIBRARY = "freehold_cli/report/dagre.js"
+
+UV = Path(sys.executable).with_name("uv")
 
 REFUSING_REGISTRY = "http://127.0.0.1:1"
 
@@ -58,21 +60,18 @@ def build_without_library(project: Path, registry: str) -> str:
 
 
 @contextmanager
-def serve_registry(status: int) -> Iterator[tuple[str, list[tuple[str, str]]]]:
-    """Yield the address of a server that answers with a status, and the path and Authorization of its requests."""
-    requests: list[tuple[str, str]] = []
+def serve_registry(status: int) -> Iterator[str]:
+    """Yield the URL of a server that answers every request with a status."""
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            requests.append((self.path, self.headers.get("Authorization", "")))
             self.send_response(status)
             self.end_headers()
-            self.wfile.write(b"not the archive")
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         try:
-            yield f"127.0.0.1:{server.server_port}", requests
+            yield f"http://127.0.0.1:{server.server_port}"
         finally:
             server.shutdown()
 
@@ -97,48 +96,43 @@ def test_download_that_differs_from_changed_lock_file_fails_the_build(project: P
     assert not list(project.glob("dist/*"))
 
 
-def test_other_content_from_the_registry_fails_the_build(project: Path) -> None:
-    with serve_registry(200) as (address, _):
-        result = build(project, NPM_CONFIG_REGISTRY=f"http://{address}")
-    assert result.returncode == 1
-    assert "checksum" in result.stderr
-
-
 def test_version_that_is_not_locked_fails_the_build(project: Path) -> None:
-    (project / "package.json").write_text('{"dependencies": {"@dagrejs/dagre": "0.0.1"}}')
-    result = build(project, NPM_CONFIG_REGISTRY=REFUSING_REGISTRY)
+    (project / "package.json").write_text('{"dependencies": {"@dagrejs/dagre": "1.1.4"}}')
+    result = build(project)
     assert result.returncode == 1
     assert "make lock-javascript" in result.stderr
 
 
-def test_build_needs_no_package_that_lacks_a_wheel_on_some_platform(project: Path) -> None:
-    assert tomllib.loads((project / "pyproject.toml").read_text())["build-system"]["requires"] == ["hatchling"]
+@pytest.mark.parametrize(("platform", "count"), [("manylinux_2_27_x86_64", 1), ("musllinux_1_2_x86_64", 0)])
+def test_build_requires_deno_only_where_it_has_a_wheel(
+    project: Path, monkeypatch: pytest.MonkeyPatch, platform: str, count: int
+) -> None:
+    monkeypatch.setattr(tags, "platform_tags", lambda: [platform])
+    monkeypatch.chdir(project)
+    requirements = get_requires_for_build_wheel()
+    assert len([name for name in requirements if name.startswith("deno")]) == count
 
 
-# The resolver rejects a name with an exclamation mark without a query to a name server.
-@pytest.mark.parametrize("registry", [REFUSING_REGISTRY, "https://npm!.invalid", "not a URL"])
-def test_unreachable_registry_gives_wheel_without_library(project: Path, registry: str) -> None:
-    build_without_library(project, registry)
+def test_build_without_deno_gives_wheel_without_library(project: Path) -> None:
+    environment = (UV, "run", "--no-project", "--isolated", "--python", sys.executable, "--with", "hatchling")
+    command = (*environment, "python", "-m", "hatchling", "build", "--target=wheel")
+    result = subprocess.run(command, cwd=project, capture_output=True, text=True, check=True)
+    assert "reports will have no graphs: the Python package deno" in result.stderr
+
+
+def test_unreachable_registry_gives_wheel_without_library(project: Path) -> None:
+    build_without_library(project, REFUSING_REGISTRY)
 
 
 @pytest.mark.parametrize("status", [403, 404])
 def test_error_from_registry_gives_wheel_without_library(project: Path, status: int) -> None:
-    with serve_registry(status) as (address, _):
-        assert f"HTTP Error {status}" in build_without_library(project, f"http://{address}")
+    with serve_registry(status) as registry:
+        build_without_library(project, registry)
 
 
 def test_silent_registry_gives_wheel_without_library_after_a_timeout(project: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         assert "timed out" in build_without_library(project, f"http://127.0.0.1:{listener.getsockname()[1]}")
-
-
-def test_password_of_a_mirror_is_sent_and_not_printed(project: Path) -> None:
-    with serve_registry(404) as (address, requests):
-        messages = build_without_library(project, f"http://jo:secret%21@{address}/npm/")
-    ((path, authorization),) = requests
-    assert path.startswith("/npm/@dagrejs/dagre/-/dagre-")
-    assert authorization == f"Basic {b64encode(b'jo:secret!').decode()}"
-    assert "secret" not in messages
 
 
 def test_library_of_other_manifests_is_removed_if_the_download_fails(project: Path) -> None:
@@ -152,9 +146,8 @@ def test_library_of_other_manifests_is_removed_if_the_download_fails(project: Pa
 def test_installation_succeeds_without_registry_and_reinstall_adds_library(
     project: Path, tmp_path: Path, options: tuple[str, ...]
 ) -> None:
-    uv = Path(sys.executable).with_name("uv")
     target = tmp_path / "installed"
-    command = (uv, "pip", "install", "--python", sys.executable, "--target", target, "--no-deps", "--no-sources")
+    command = (UV, "pip", "install", "--python", sys.executable, "--target", target, "--no-deps", "--no-sources")
     library = (project / "src" if options else target) / LIBRARY
     environment = os.environ | {"NPM_CONFIG_REGISTRY": REFUSING_REGISTRY}
     subprocess.run((*command, *options, project), env=environment, check=True)

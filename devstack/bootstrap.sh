@@ -9,6 +9,8 @@ option=${1-}
 
 fail() { printf '%s\n' "bootstrap: $1" >&2; exit 1; }
 
+pinned() { grep -o "^$1==[^ ]*" requirements.lock; } # PACKAGE: prints it with its locked version
+
 network='Check the connection to PyPI, then run this again. Behind a proxy, set HTTPS_PROXY and SSL_CERT_FILE; to use a
 mirror, set PIP_INDEX_URL and UV_DEFAULT_INDEX.'
 
@@ -64,8 +66,7 @@ if ! new_enough "$uv"; then
             "$python" -m venv "$cache/uv"
             set -- "$cache/uv/bin/pip" install
         fi
-        locked=$(grep -o '^uv==[^ ]*' requirements.lock)
-        output=$("$@" --quiet --disable-pip-version-check --only-binary :all: "$locked" 2>&1) ||
+        output=$("$@" --quiet --disable-pip-version-check --only-binary :all: "$(pinned uv)" 2>&1) ||
             fail "uv could not be downloaded: $(printf '%s\n' "$output" | head -n 1)
 $network Or put uv 0.9 or later on PATH."
     fi
@@ -82,7 +83,8 @@ export VIRTUAL_ENV
 echo "bootstrap: installing Python packages"
 if [ "$option" = --no-tools ]; then
     sed -n 's/^name = "\(.*\)"/\1/p' ./*/pyproject.toml >.venv/own-packages.txt
-    set -- install hatchling deno --constraint requirements.lock --all-extras --no-sources --excludes .venv/own-packages.txt
+    set -- install "$(pinned hatchling)" "$(pinned deno)" --constraint requirements.lock \
+        --all-extras --no-sources --excludes .venv/own-packages.txt
     for project in */pyproject.toml; do
         set -- "$@" --requirement "$project"
     done

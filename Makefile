@@ -80,7 +80,7 @@ test-core: programs ## Run the slow tests that a merge requires, which tests/cor
 test-nodes: node-programs ## Install the chart on a real node with cert-manager, and test the demo there; needs root and Go
 	$(PYTEST) tests/e2e/test_demo.py
 
-PARTS = test test-unit test-integration test-reliability test-cluster test-e2e
+PARTS = test test-unit test-controllers test-integration test-reliability test-cluster test-e2e
 SLOW_WITHOUT_CLUSTER = -m 'slow and not ($(CLUSTER))' -n $(WORKERS)
 
 .PHONY: test-all
@@ -90,9 +90,15 @@ test-all: $(PARTS) ## Run `make test` and the following parts, which together ha
 test-unit: programs ## Run the slow tests in tests/unit and tests/devstack
 	$(PYTEST) tests/unit tests/devstack $(SLOW_WITHOUT_CLUSTER)
 
+CONTROLLER_TESTS = $(addprefix tests/integration/,controllers gitops recovery)
+
+.PHONY: test-controllers
+test-controllers: programs ## Run the integration tests of the Snowflake controllers, GitOps and recovery
+	DRILL_TEAMS=8 $(PYTEST) $(CONTROLLER_TESTS) $(SLOW_WITHOUT_CLUSTER)
+
 .PHONY: test-integration
-test-integration: programs ## Run tests/integration, with the demo and real Snowflake clients
-	DRILL_TEAMS=8 $(PYTEST) tests/integration $(SLOW_WITHOUT_CLUSTER)
+test-integration: programs ## Run the other integration tests, with the demo and real Snowflake clients
+	$(PYTEST) tests/integration $(CONTROLLER_TESTS:%=--ignore %) $(SLOW_WITHOUT_CLUSTER)
 
 .PHONY: test-reliability
 test-reliability: programs ## Run the property and model tests
@@ -115,7 +121,7 @@ node-programs: $(READY)
 	@$(BIN)/python -m tests.e2e.prepare --demo
 
 .PHONY: cluster-programs
-cluster-programs: $(READY)
+cluster-programs: $(READY) ## Build the programs and images for the tests that need root and Go
 	@$(BIN)/python -m tests.e2e.prepare
 
 COVERED = tests -m 'not slow'

@@ -1,4 +1,4 @@
-"""A fixed set of kinds that has every trait of all kinds. CI runs costly matrices only for these."""
+"""A fixed set of kinds that has every trait of all kinds. `make test-core` runs matrices only for these."""
 
 from __future__ import annotations
 

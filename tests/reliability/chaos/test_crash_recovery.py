@@ -1,4 +1,4 @@
-"""Short crash test for `make test-cluster`. It crashes only around statements that change the account."""
+"""The short crash test. It crashes only around statements that change the account."""
 
 from __future__ import annotations
 

@@ -7,6 +7,7 @@ from itertools import count
 import pytest
 
 from freehold.snowflake.kinds.registry import KINDS
+from tests.harness.paths import ROOT
 from tests.harness.plugins import cost, selection
 from tests.harness.plugins.representative_kinds import REPRESENTATIVE_KINDS, traits
 
@@ -118,3 +119,10 @@ def test_costly_unmarked_tests_are_reported_and_pass(
     lines = [line for line in capsys.readouterr().out.splitlines() if " s  test_examples.py::" in line]
     names = ["test_unrelated_pipeline", "test_pipes_are_paused", "test_helper_names_the_kind"]
     assert [line.partition("::")[2] for line in lines] == names[:reported]
+
+
+def test_each_path_of_the_core_exists() -> None:
+    lines = (ROOT / "tests/core.txt").read_text().splitlines()
+    paths = [line for line in lines if line and not line.startswith("#")]
+    assert paths
+    assert [path for path in paths if not (ROOT / path).exists()] == []

@@ -84,11 +84,11 @@ PARTS = test test-unit test-controllers test-integration test-reliability test-c
 SLOW_WITHOUT_CLUSTER = -m 'slow and not ($(CLUSTER))' -n $(WORKERS)
 
 .PHONY: test-all
-test-all: $(PARTS) ## Run `make test` and the following parts, which together have every test; needs root and Go
+test-all: $(PARTS) ## Run `make test` and the following parts, which have all but the long tests; needs root and Go
 
 .PHONY: test-unit
-test-unit: programs ## Run the slow tests in tests/unit and tests/devstack
-	$(PYTEST) tests/unit tests/devstack $(SLOW_WITHOUT_CLUSTER)
+test-unit: programs ## Run the slow tests of the units and the devstack
+	$(PYTEST) tests $(addprefix --ignore tests/,e2e integration reliability) $(SLOW_WITHOUT_CLUSTER)
 
 CONTROLLER_TESTS = $(addprefix tests/integration/,controllers gitops recovery)
 
@@ -106,7 +106,7 @@ test-reliability: programs ## Run the property and model tests
 
 .PHONY: test-cluster
 test-cluster: cluster-programs ## Run the cert-manager, CloudNativePG, alert, browser and crash tests; needs root and Go
-	$(PYTEST) tests/devstack/cluster tests/integration tests/reliability -m '$(CLUSTER)' -n $(CLUSTERS)
+	$(PYTEST) tests $(addprefix --ignore tests/,devstack/snowflake e2e unit) -m '$(CLUSTER)' -n $(CLUSTERS)
 
 .PHONY: test-e2e
 test-e2e: cluster-programs ## Run the end-to-end tests on real nodes; needs root and Go

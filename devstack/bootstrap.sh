@@ -37,12 +37,11 @@ command -v python3 >/dev/null || find_python >/dev/null || install_debian python
 python=$(find_python) ||
     fail "Python 3.11 to 3.14 is needed. Install it, put it on PATH, then run this again."
 
-new_enough() { # UV
-    case $("$1" --version 2>/dev/null) in
-        "uv 0."[0-8].*) return 1 ;;
-        "uv "*) return 0 ;;
-        *) return 1 ;;
-    esac
+uv_version=$(pinned uv | cut -d= -f3)
+
+new_enough() { # UV: succeeds if it has the locked version or a later one
+    found=$("$1" --version 2>/dev/null | cut -d' ' -f2)
+    [ "$(printf '%s\n' "$uv_version" "$found" | sort -V | head -n 1)" = "$uv_version" ]
 }
 
 [ -n "${FREEHOLD_CACHE:-${XDG_CACHE_HOME:-${HOME:-}}}" ] ||
@@ -68,7 +67,7 @@ if ! new_enough "$uv"; then
         fi
         output=$("$@" --quiet --disable-pip-version-check --only-binary :all: "$(pinned uv)" 2>&1) ||
             fail "uv could not be downloaded: $(printf '%s\n' "$output" | head -n 1)
-$network Or put uv 0.9 or later on PATH."
+$network Or put uv $uv_version or later on PATH."
     fi
 fi
 

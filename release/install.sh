@@ -1,5 +1,5 @@
 #!/bin/sh
-# Used by the Dockerfile. `install.sh MEMBER [./shared]` installs a workspace member, optionally the shared library, and
+# Used by the Dockerfile. `install.sh MEMBER [./shared]` installs a package of the repository, optionally the shared library, and
 # the bill of materials into /ours. The image copies /ours over the virtual environment.
 set -eu
 

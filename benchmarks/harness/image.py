@@ -42,7 +42,7 @@ def image_programs(image: Literal["controllers", "webhook"]) -> Path:
                 _run(BIN / "uv", "venv", "--quiet", "--clear", f"--python={interpreter}", folder)
                 _run(
                     *(BIN / "uv", "pip", "install", "--quiet", "--compile-bytecode", f"--python={python}"),
-                    *(f"--constraint={lock}", *editables),
+                    *(f"--constraint={lock}", "--no-sources", *editables),
                 )
             complete.touch()
     _run(python, "-m", "compileall", "-q", *(each / "src" for each in members))

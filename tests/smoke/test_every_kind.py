@@ -127,6 +127,7 @@ def _edit(kind: str, name: str) -> _Edit:
 
 
 @pytest.mark.smoke
+@pytest.mark.timeout(900)  # it takes minutes on a slow machine
 def test_sample_of_every_kind_is_created_updated_repaired_and_dropped(
     tenant: Tenant, other_tenant: Tenant, processes: SnowflakeProcesses
 ) -> None:

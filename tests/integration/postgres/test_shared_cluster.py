@@ -32,7 +32,7 @@ RETRY_SECONDS = 15
     scope="module", params=[pytest.param(OLDEST, marks=pytest.mark.exhaustive), NEWEST], ids="postgres{}".format
 )
 def major(request: pytest.FixtureRequest) -> int:
-    """The oldest and the newest supported major version. These tests are too costly to run both in CI."""
+    """The oldest and the newest supported major version. These tests are too costly to run both in the merge gate."""
     return int(request.param)
 
 

@@ -127,8 +127,8 @@ def _check_values(values: Any, schema: dict[str, Any]) -> None:
 
 @pages
 def test_every_make_target_exists(page: Path) -> None:
-    targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
-    assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z-]*)", page.read_text())) <= set(targets)
+    targets = re.findall(r"^([a-z0-9-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
+    assert set(re.findall(r"(?:`|\$[( ])make (?:-s )?([a-z][a-z0-9-]*)", page.read_text())) <= set(targets)
 
 
 def _gnu_only_commands(text: str) -> list[str]:

@@ -94,6 +94,10 @@ class VirtualLoop(asyncio.SelectorEventLoop):
         future.add_done_callback(finish)
         return future
 
+    async def shutdown_default_executor(self, _timeout: float | None = None) -> None:
+        """Ignore the timeout that Python 3.12 and later pass. In virtual time it expires before a thread can end."""
+        await super().shutdown_default_executor()
+
 
 @contextmanager
 def virtual_time() -> Iterator[VirtualClock]:

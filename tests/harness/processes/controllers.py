@@ -125,7 +125,8 @@ class ControllerProcess:
             with urllib.request.urlopen(f"http://127.0.0.1:{self._port}/readyz", timeout=5):
                 return None
         except urllib.error.HTTPError as http_error:
-            return http_error.read().decode()
+            with http_error:
+                return http_error.read().decode()
         except OSError as error:
             return str(error)
 

@@ -328,7 +328,10 @@ def responds_ok(url: str, tls_context: ssl.SSLContext) -> bool:
     try:
         with direct.open(url, timeout=60):
             return True
-    except (urllib.error.URLError, OSError):
+    except urllib.error.HTTPError as error:
+        error.close()  # it is also the open response
+        return False
+    except OSError:
         return False
 
 

@@ -10,9 +10,7 @@ from pathlib import Path
 import pytest
 
 from release import version
-from tests.harness.paths import ROOT
-
-UV = Path(sys.executable).with_name("uv")
+from tests.harness.paths import ROOT, UV
 
 
 def _install(folder: Path, *requirements: str) -> Path:

@@ -2,14 +2,11 @@
 
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
-from tests.harness.paths import ROOT
-
-UV = Path(sys.executable).with_name("uv")
+from tests.harness.paths import ROOT, UV
 
 
 @pytest.fixture(scope="module")

@@ -19,11 +19,9 @@ from packaging import tags
 
 from freehold_cli.report.library import read_layout_library
 from release import dist
-from tests.harness.paths import ROOT
+from tests.harness.paths import ROOT, UV
 
 LIBRARY = "freehold_cli/report/dagre.js"
-
-UV = Path(sys.executable).with_name("uv")
 
 REFUSING_REGISTRY = "http://127.0.0.1:1"
 

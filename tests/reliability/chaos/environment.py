@@ -90,6 +90,7 @@ class ChaosEnvironment:
         resources = (resource_key(kind.resource.path, lane.name, "") for kind in self._kinds)
         for prefix in (*resources, *(resource_key(CLAIM.path, each.name) for each in claims)):
             await asyncio.to_thread(self._etcd.delete, prefix)
+        lane.proxy.forget_claims()
 
     async def _start(self) -> None:
         self._folder = Path(self._stack.enter_context(tempfile.TemporaryDirectory(prefix="chaos-")))

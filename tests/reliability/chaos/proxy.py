@@ -99,6 +99,11 @@ class CrashProxy:
         """True if no tracked request is in progress or has ended recently."""
         return not self._active and time.monotonic() - self._last_active_at > _QUIET_SECONDS
 
+    def forget_claims(self) -> None:
+        """Forget the claims of a finished round, which are gone. A list by phase would read each of them again."""
+        self._holders.clear()
+        self._claims_by_label.clear()
+
     async def _handle(self, incoming: web.Request) -> web.StreamResponse:
         if incoming.query.get("watch") == "true":
             return await self._stream(incoming)

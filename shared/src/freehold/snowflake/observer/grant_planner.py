@@ -124,6 +124,8 @@ class GrantPlanner:
             )
             others = await cluster.list_rules(grantees, only_bulk=only_bulk)
             others += _find_followers(cluster, grantees, rules, others, account.objects)
+            if any(decision.conflicts for decision in decisions):
+                account = await self._with_unrecorded_future_grants(others, account)
             account = await self._with_objects_of(contested, others, account)
             overlapping = [each for each in others if _may_concern(each, contested, account, has_moved=has_moved)]
             complete = partial(self._complete, cluster, account.objects, rules[0].holder.namespace)
@@ -287,6 +289,21 @@ class GrantPlanner:
                 if other.record.grant_option or not listed.rows[grant].grant_option:
                     candidates.pop((other.grantee, grant), None)
         return keys.union(*candidates.values())
+
+    async def _with_unrecorded_future_grants(self, rules: Sequence[GrantRule], account: Account) -> Account:
+        """Add the future grants of those rules that have a proof, but have not recorded the time of their grant.
+
+        A controller may stop right after such a GRANT. The grants on the tables that are created next belong to the
+        future rule, and must not look to a new rule as if they were made by hand.
+        """
+        future_rules = [rule for rule in rules if any(selector.only_later for selector in rule.selectors)]
+        unrecorded = [rule for rule in future_rules if rule.is_applied and not rule.record.future_since]
+        grants = dict(account.grants)
+        for grantee, listed in (await self._read_grants(unrecorded, account.objects)).items():
+            futures = {grant: row for grant, row in listed.rows.items() if grant.future}
+            known = account.grants_of(grantee)
+            grants[grantee] = replace(known, rows={**futures, **known.rows})
+        return replace(account, grants=grants)
 
     async def _with_objects_of(
         self, grants: Iterable[GrantTo], rules: Sequence[GrantRule], account: Account

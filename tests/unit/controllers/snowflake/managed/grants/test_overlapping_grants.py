@@ -126,6 +126,26 @@ async def test_grant_from_an_unmanaged_future_grant_needs_adoption(rig: Reconcil
     assert (readable(rig), rig.claims) == ("", [])
 
 
+@pytest.mark.parametrize("target", ["schema", "single"])
+async def test_grant_from_a_future_grant_needs_no_adoption_after_a_crash(rig: ReconcilerRig, target: str) -> None:
+    for at in itertools.count(1):
+        future = declare(rig, "future")
+        crash = rig.kube.crash_point = CrashPoint(at, done=False)
+        with suppress(ProcessCrashed):
+            await rig.reconcile(future)
+        rig.kube.crash_point = CrashPoint(0, done=False)
+        replace_table(rig, "A")
+
+        overlapping = await apply(rig, target)
+
+        for _ in range(3):
+            await rig.reconcile(*(rig.delete(key) for key in (future, overlapping) if rig.stored(key)))
+            rig.seconds += 100
+        assert not readable(rig), at
+        if not crash.reached:
+            break
+
+
 async def test_removed_future_grant_is_revoked_on_the_objects_that_it_reached(rig: ReconcilerRig) -> None:
     key = await apply(rig, "future")
     for name in "CD":

@@ -41,14 +41,16 @@ def panel_queries() -> dict[str, str]:
 def tenant(env: TelemetryEnvironment) -> Iterator[Tenant]:
     """Return the tenant, and delete the test's resources afterwards."""
     yield env.tenant
-    env.tenant.delete("user", *DRIFT_POLICIES)
-    env.tenant.wait_deleted("user", *DRIFT_POLICIES)
+    for kind, names in (("user", tuple(DRIFT_POLICIES)), ("sequence", ("not-ready",))):
+        env.tenant.delete(kind, *names)
+        env.tenant.wait_deleted(kind, *names)
 
 
 def test_every_panel_has_data(env: TelemetryEnvironment, tenant: Tenant, tmp_path: Path) -> None:
     for name, policy in DRIFT_POLICIES.items():
         spec = {"name": name.upper(), "comment": "declared", "managementPolicies": {"driftPolicy": policy}}
         tenant.apply("User", name, spec=spec)
+    tenant.apply("Sequence", "not-ready", spec={"name": "IDS", "databaseName": "CANARY", "schemaName": "MISSING"})
     tenant.wait_ready("user", *DRIFT_POLICIES)
     ports = {
         "webhook": env.webhook.health_port,

@@ -5,17 +5,30 @@ import json
 import os
 import signal
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from enum import StrEnum
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from freehold_devstack.snowflake.engine.seed import Seed
+from freehold_devstack.snowflake.engine.seed import Seed, SeedAccount
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.server.tls import Certificate, issue
 
 app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
+
+
+CI_JOB_SECONDS = 30
+"""Interval at which the CI job of a used account replaces a database."""
+
+
+class EditionOption(StrEnum):
+    """The values of --edition."""
+
+    STANDARD = "standard"
+    ENTERPRISE = "enterprise"
+    BUSINESS_CRITICAL = "business-critical"
 
 
 def _file_option(help_text: str) -> typer.models.OptionInfo:
@@ -32,6 +45,17 @@ def serve(
             "YAML or JSON file with the initial accounts, users, roles and statements. "
             "Defaults to the account FREEHOLD-DEVSTACK without users."
         ),
+    ] = None,
+    used: Annotated[
+        bool,
+        typer.Option(
+            "--used",
+            help="Start the first account with the objects that Snowflake provides, those of a small company, "
+            "and a CI job that creates and drops databases.",
+        ),
+    ] = False,
+    edition: Annotated[
+        EditionOption | None, typer.Option(help="Edition of the first account. Defaults to that of the seed.")
     ] = None,
     host: Annotated[str, typer.Option(help="Address to listen on.")] = "127.0.0.1",
     port: Annotated[int, typer.Option(help="Port to listen on; 0 picks a free one.", min=0, max=65535)] = 0,
@@ -70,6 +94,10 @@ def serve(
         raise typer.BadParameter("--cert, --key and --ca must be used together")
     with _as_usage_error("--seed"):
         loaded_seed = Seed() if seed is None else Seed.load(seed)
+    first = loaded_seed.accounts[0]
+    loaded_seed.accounts[0] = first.model_copy(
+        update={"used": used or first.used, "edition": first.edition if edition is None else edition.name}
+    )
     if cert and key and ca:
         certificate = Certificate(ca, cert, key)
     else:
@@ -83,9 +111,8 @@ def serve(
             state=state,
             control_token=control_token_file.read_text().strip() if control_token_file else None,
         )
-    accounts = ", ".join(f"{each.organization}-{each.name}" for each in loaded_seed.accounts)
     with _as_usage_error("--host, --port, --cert, --key or --ready-file"):
-        asyncio.run(_serve(emulator, accounts, ready_file))
+        asyncio.run(_serve(emulator, loaded_seed.accounts, ready_file))
 
 
 @contextmanager
@@ -97,7 +124,7 @@ def _as_usage_error(options: str) -> Iterator[None]:
         raise typer.BadParameter(str(error), param_hint=options) from error
 
 
-async def _serve(emulator: SnowflakeEmulator, accounts: str, ready_file: Path | None) -> None:
+async def _serve(emulator: SnowflakeEmulator, accounts: list[SeedAccount], ready_file: Path | None) -> None:
     stopped = asyncio.Event()
     loop = asyncio.get_running_loop()
     for signum in (signal.SIGINT, signal.SIGTERM):
@@ -106,8 +133,18 @@ async def _serve(emulator: SnowflakeEmulator, accounts: str, ready_file: Path | 
         if ready_file is not None:
             _write_ready_file(emulator, ready_file)
         address = f"{emulator.host}:{emulator.port}"
-        typer.echo(f"Snowflake emulator ready on {address} for {accounts}, CA {emulator.certificate.ca}")
-        await stopped.wait()
+        names = ", ".join(f"{account.organization}-{account.name}" for account in accounts)
+        typer.echo(f"Snowflake emulator ready on {address} for {names}, CA {emulator.certificate.ca}")
+        while not await _is_set_within(stopped, CI_JOB_SECONDS):
+            for account in accounts:
+                if account.used:
+                    emulator.run_ci_job(account.name)
+
+
+async def _is_set_within(event: asyncio.Event, seconds: float) -> bool:
+    with suppress(TimeoutError):
+        await asyncio.wait_for(event.wait(), seconds)
+    return event.is_set()
 
 
 def _write_ready_file(emulator: SnowflakeEmulator, path: Path) -> None:

@@ -1,10 +1,10 @@
 """Access control: the active roles of a statement, their privileges, and the objects visible to them."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
-from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, Grant
+from freehold_devstack.snowflake.catalog.store import ORIGIN, Catalog, CatalogObject, Grant
 from freehold_devstack.snowflake.sql.parser import phrases
 
 INHERITED = "INHERITED "
@@ -84,6 +84,7 @@ SYSTEM_APPLICATION_ROLES = phrases("""
 """)
 """Some application roles of the SNOWFLAKE application. ACCOUNTADMIN can grant them."""
 
+CLASS = "CLASS"
 CLASS_ROLES = {
     "SNOWFLAKE.CORE.BUDGET": ("ADMIN", "VIEWER"),
     "SNOWFLAKE.DATA_PRIVACY.CLASSIFICATION_PROFILE": ("PRIVACY_USER",),
@@ -107,6 +108,20 @@ ENTERPRISE_PRIVILEGES = frozenset(
 def is_system_database(obj: CatalogObject) -> bool:
     """Return True for the SNOWFLAKE database."""
     return obj.kind == "DATABASE" and obj.owner is None
+
+
+_IMPORTED_PRIVILEGES = {"SCHEMA": "USAGE", CLASS: "USAGE", "TABLE": "SELECT", "VIEW": "SELECT"}
+"""The privilege that IMPORTED PRIVILEGES on a database gives on the objects in it, by their kind."""
+
+
+def imported_grants(catalog: Catalog, database: CatalogObject, obj: CatalogObject) -> list[Grant]:
+    """Return the grants on an object in an imported database, which follow from IMPORTED PRIVILEGES on the database."""
+    privilege = _IMPORTED_PRIVILEGES.get(obj.kind)
+    if privilege is None or obj.name == "INFORMATION_SCHEMA":
+        return []
+    grants = (grant for grant in catalog.grants_on(database) if catalog[grant.to].kind == "ROLE")
+    is_system = is_system_database(database)
+    return [replace(grant, privilege=privilege, on=obj.id, by=None if is_system else grant.by) for grant in grants]
 
 
 SYSTEM_ROLES: dict[str, tuple[str, ...]] = {
@@ -165,12 +180,14 @@ class Authorizer:
         )
 
     def effective_grants(self, obj: CatalogObject) -> Iterator[Grant]:
-        """Yield the direct and inherited grants on an object."""
+        """Yield the direct, inherited and imported grants on an object."""
         yield from self.catalog.grants_on(obj)
         for container in self.catalog.lineage(obj):
             yield from (
                 grant for grant in self.catalog.future_grants(container) if grant.future == INHERITED + obj.kind
             )
+            if container.properties.get(ORIGIN):
+                yield from imported_grants(self.catalog, container, obj)
 
     def owns(self, obj: CatalogObject, *, primary_only: bool = False) -> bool:
         return obj.owner in (self.primary_roles if primary_only else self.roles)

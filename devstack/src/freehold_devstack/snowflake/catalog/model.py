@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause, Ob
 from freehold_devstack.snowflake.catalog.identity import AccountIdentity
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS, EffectiveValue, effective_value
 from freehold_devstack.snowflake.catalog.sessions import Session
-from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, RecordChange, as_mapping
+from freehold_devstack.snowflake.catalog.store import ORIGIN, Catalog, CatalogObject, RecordChange, as_mapping
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.errors import SqlError
 from freehold_devstack.snowflake.sql.hints import PrivilegeHints
@@ -165,6 +165,11 @@ class Context:
             if ancestor.kind in self.types:
                 self.types[ancestor.kind].lifecycle.check_writable(self, ancestor)
 
+    def require_readable(self, container: CatalogObject) -> None:
+        """Raise an error if the contents of a container are not available, such as those of a withdrawn share."""
+        if container.kind in self.types:
+            self.types[container.kind].lifecycle.check_readable(self, container)
+
     # --- Name resolution ---
 
     def format_path(self, obj: CatalogObject) -> str:
@@ -219,7 +224,9 @@ class Context:
             return self.catalog.account
         container_type = self.types[object_type.container]
         if len(name) > 1:
-            return self.resolve(container_type, name[:-1], verb)
+            container = self.resolve(container_type, name[:-1], verb)
+            self.require_readable(container)
+            return container
         if (current := self.current(container_type.kind)) is None:
             raise errors.no_current(container_type.kind, f"{verb} {object_type.kind}")
         return current
@@ -313,7 +320,7 @@ class Context:
 
     def retention(self, obj: CatalogObject) -> int:
         """Return the retention time in days: at most 1 for a transient object, 0 for a database from a share."""
-        if obj.properties.get("ORIGIN"):
+        if obj.properties.get(ORIGIN):
             return 0
         days = int(self.parameter(obj, "DATA_RETENTION_TIME_IN_DAYS").value or 0)
         return min(days, 1) if obj.properties.get("TRANSIENT") else days
@@ -553,6 +560,7 @@ class LifecycleHooks:
         after_rename: Receives the old and the new record.
         before_owner_change: Returns the record to store for a new owner, or rejects the transfer.
         check_writable: Can reject changes to the object's contents.
+        check_readable: Raises if the objects in this container cannot be listed or resolved.
         before_drop: Runs before DROP, and can reject it.
         before_drop_restrict: Runs additional checks for DROP ... RESTRICT.
         before_drop_unforced: Runs additional checks unless DROP ends with FORCE. None if FORCE is not supported.
@@ -566,6 +574,7 @@ class LifecycleHooks:
     after_rename: Callable[[Context, CatalogObject, CatalogObject], None] = _default_after_rename
     before_owner_change: Callable[[Context, CatalogObject], CatalogObject] = _default_before_owner_change
     check_writable: Callable[[Context, CatalogObject], None] = _no_op
+    check_readable: Callable[[Context, CatalogObject], None] = _no_op
     before_drop: Callable[[Context, CatalogObject], None] = _no_op
     before_drop_restrict: Callable[[Context, CatalogObject], None] = _no_op
     before_drop_unforced: Callable[[Context, CatalogObject], None] | None = None

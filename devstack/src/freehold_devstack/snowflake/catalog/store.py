@@ -18,6 +18,8 @@ ACCOUNT_ID = 0
 FIRST_ID = "FIRST ID"
 """Account property with the start of its range of IDs. Ranges do not overlap, so a replica can keep its ID."""
 PUBLIC = "PUBLIC"
+ORIGIN = "ORIGIN"
+"""Database property that holds the source share, as ORGANIZATION.ACCOUNT.SHARE."""
 OWNED_SINCE = "OWNED SINCE"
 """Property with the time of the last transfer of ownership, for the types that record it."""
 SEARCH_OPTIMIZATION = "SEARCH OPTIMIZATION"
@@ -328,6 +330,12 @@ class Catalog:
     def children(self, parent: int) -> list[CatalogObject]:
         """Return the direct children of a container that are not dropped."""
         return [obj for kind in list(self._members[parent]) for obj in self.members(kind, parent)]
+
+    def descendants(self, parent: int) -> Iterator[CatalogObject]:
+        """Yield the objects in a container and in its children that are not dropped."""
+        for child in self.children(parent):
+            yield child
+            yield from self.descendants(child.id)
 
     def is_live(self, obj: CatalogObject) -> bool:
         """Return whether neither the object nor any of its containers is dropped."""

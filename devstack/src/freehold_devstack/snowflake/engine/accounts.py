@@ -16,9 +16,14 @@ class EmulatedAccount:
     Args:
         seed: The account's names and login policies.
         issuers: Token issuers whose signatures can be verified.
+
+    Attributes:
+        client_statements: The number of statements of clients that have succeeded.
     """
 
     def __init__(self, seed: SeedAccount, issuers: TrustedIssuers) -> None:
+        self.seed = seed
+        self.client_statements = 0
         self.identity = seed.identity()
         self.catalog = Catalog()
         self.authenticator = Authenticator(

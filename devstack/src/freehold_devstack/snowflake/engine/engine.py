@@ -4,7 +4,9 @@ import asyncio
 import logging
 import uuid
 from collections.abc import Callable, Collection, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.effects import format_effects, net_changes
@@ -12,6 +14,13 @@ from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.sessions import Session
 from freehold_devstack.snowflake.catalog.store import RecordChange
 from freehold_devstack.snowflake.engine.accounts import EmulatedAccount, UnknownNameError
+from freehold_devstack.snowflake.engine.ci_job import (
+    CI_DATABASES,
+    CI_ROLE,
+    STATEMENTS_PER_RUN,
+    lists_newest_database,
+    run_ci_job,
+)
 from freehold_devstack.snowflake.engine.dispatch import StatementText, execute, parse_in_session, split_request
 from freehold_devstack.snowflake.engine.faults import Fault, FaultInjector, FaultSubject
 from freehold_devstack.snowflake.engine.history_select import SelectHistory
@@ -19,6 +28,7 @@ from freehold_devstack.snowflake.engine.journal import MULTI_STATEMENT, OK, Jour
 from freehold_devstack.snowflake.engine.queries import Query, QueryHistory, QueryRequest
 from freehold_devstack.snowflake.engine.seed import SeedAccount, populate_catalog
 from freehold_devstack.snowflake.engine.state import StateFile, StateLine
+from freehold_devstack.snowflake.engine.used_account import populate_used_account
 from freehold_devstack.snowflake.objects import load
 from freehold_devstack.snowflake.objects.relations.select_all import SelectAll
 from freehold_devstack.snowflake.objects.replication import replicas
@@ -112,6 +122,8 @@ class Engine:
             return
         with catalog.transaction() as changes:
             populate_catalog(catalog, seed, self.now(), list(self.accounts).index(seed.name) * _IDS_PER_ACCOUNT)
+            if seed.used:
+                self._populate_used(seed.name)
             session = self.session_as(role="ACCOUNTADMIN", account=seed.name)
             for statement in seed.statements:
                 try:
@@ -119,6 +131,41 @@ class Engine:
                 except SqlError as error:
                     raise ValueError(f"account {seed.name}, {statement}: {error.message}") from error
         self._save(seed.name, None, net_changes(changes))
+
+    def _populate_used(self, account: str) -> None:
+        try:
+            populate_used_account(partial(self._context_as, account))
+            for _ in range(CI_DATABASES):
+                run_ci_job(self._context_as(account, CI_ROLE))
+        except SqlError as error:
+            raise ValueError(f"account {account} conflicts with the used account: {error.message}") from error
+
+    def _context_as(self, account: str, role: str) -> Context:
+        return self.context(self.session_as(role=role, account=account))
+
+    def run_ci_job(self, account: str, *, drop_newest: bool = False) -> None:
+        """Replace a database of a used account's CI job. Nothing happens if the job has lost its role or privileges.
+
+        Its statements are not in the journal, so that a test can still assert that its client only reads.
+        """
+        with suppress(SqlError, UnknownNameError):
+            with self.accounts[account].catalog.transaction() as changes:
+                run_ci_job(self._context_as(account, CI_ROLE), drop_newest=drop_newest)
+            self._save(account, None, net_changes(changes))
+
+    def _drive_ci_job(self, query: Query) -> None:
+        """Run the CI job after a client's statement, at the same points in each run of a test.
+
+        The newest database is dropped as soon as a client has listed it. The oldest lasts for some statements.
+        """
+        account = self.accounts[query.session.account]
+        if not account.seed.ci_job or query.result is None:
+            return
+        account.client_statements += 1
+        if lists_newest_database(account.catalog, query.result):
+            self.run_ci_job(query.session.account, drop_newest=True)
+        if account.client_statements % STATEMENTS_PER_RUN == 0:
+            self.run_ci_job(query.session.account)
 
     def effects(self, entry: JournalEntry) -> list[str]:
         """Return the changes that a statement made, one line per change."""
@@ -136,6 +183,7 @@ class Engine:
         fault = self.faults.take(self.fault_subject(session, request.text), "error", "delay", "hang")
         if fault is None and not request.delay:
             self._execute(query, entry)
+            self._drive_ci_job(query)
         else:
             self.queries.start(query, asyncio.create_task(self._run_delayed(query, entry, fault)))
         return query
@@ -193,6 +241,7 @@ class Engine:
             self._fail(query, entry, errors.canceled())
         else:
             self._execute(query, entry)
+            self._drive_ci_job(query)
 
     def _execute(self, query: Query, entry: JournalEntry) -> None:
         """Run a query to completion and record its outcome."""

@@ -30,11 +30,10 @@ from freehold_devstack.snowflake.catalog.access import (
 )
 from freehold_devstack.snowflake.catalog.identity import AccountIdentity
 from freehold_devstack.snowflake.catalog.model import MILLISECONDS_PER_DAY
-from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, FIRST_ID, Catalog, CatalogObject, Grant
+from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, FIRST_ID, ORIGIN, Catalog, CatalogObject, Grant
 from freehold_devstack.snowflake.objects.principals.user import TYPE as USER
 from freehold_devstack.snowflake.sql.parser import name_from_string
 from freehold_devstack.snowflake.sql.values import Value
-from freehold_devstack.snowflake.statements.grants.shares import ORIGIN
 
 
 class _Model(BaseModel):
@@ -155,6 +154,8 @@ class SeedExternalOAuth(_Model):
         )
 
 
+Edition = Literal["STANDARD", "ENTERPRISE", "BUSINESS_CRITICAL"]
+
 _ACCOUNT_NAME = "^[A-Z][A-Z0-9_]*$"
 
 
@@ -169,7 +170,11 @@ class SeedAccount(_SeedPolicies):
     """Prefix of CURRENT_REGION(), such as PUBLIC. Snowflake adds it if the organization has several region groups."""
     python_packages: Literal["PYPI", "ANACONDA"] = "PYPI"
     """Default source of Python packages. It is PyPI in accounts created since 26 June 2026 (BCR-2325)."""
-    edition: Literal["STANDARD", "ENTERPRISE", "BUSINESS_CRITICAL"] = "ENTERPRISE"
+    edition: Edition = "ENTERPRISE"
+    used: bool = False
+    """Whether the account starts with the objects that Snowflake provides, and with those of a small company."""
+    ci_job: bool = False
+    """Whether the statements of clients drive the CI job of a used account, which creates and drops databases."""
     peers: list[str] = []
     """Other accounts of the organization, as ORGANIZATION.ACCOUNT."""
     listings: dict[str, str] = {}
@@ -207,6 +212,12 @@ class SeedAccount(_SeedPolicies):
         referenced.update(each for role in self.roles.values() for each in (role.owner, *role.granted_to))
         if unknown := referenced - self.roles.keys() - set(SYSTEM_ROLES):
             raise ValueError(f"no such role: {', '.join(sorted(unknown))}")
+        return self
+
+    @model_validator(mode="after")
+    def _check_ci_job(self) -> Self:
+        if self.ci_job and not self.used:
+            raise ValueError("ci_job needs a used account: set used to true")
         return self
 
     def identity(self) -> AccountIdentity:

@@ -145,6 +145,10 @@ class SnowflakeEmulator:
         """
         self._engine.add_accounts(account)
 
+    def run_ci_job(self, account: str) -> None:
+        """Replace the oldest database of a used account's CI job."""
+        self._engine.run_ci_job(account)
+
     def session(self, session_id: int) -> Session:
         """Return a server-side session. Tests can change its role, secondary roles and parameters.
 

@@ -602,6 +602,11 @@ def imported_database() -> SqlError:
     return SqlError(3028, UNKNOWN_SQLSTATE, f"{COMPILATION}{text}")
 
 
+def share_unavailable() -> SqlError:
+    text = "Shared database is no longer available for use. It will need to be re-created if and when the publisher "
+    return SqlError(3030, "02000", f"{COMPILATION}{text}makes it available again.")
+
+
 def imported_object(verb: str) -> SqlError:
     """Return the error for GRANT (003104) or REVOKE (003105) on an object in an imported database."""
     number = {"Grant": 3104, "Revoke": 3105}[verb]

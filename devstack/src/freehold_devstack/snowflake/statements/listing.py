@@ -180,9 +180,12 @@ def resolve_scope(
             raise errors.no_current(scope.kind, "SHOW")
         return current
     try:
-        return context.resolve(context.types[scope.kind], scope.name, "SHOW", scope.overload)
+        container = context.resolve(context.types[scope.kind], scope.name, "SHOW", scope.overload)
     except SqlError as error:
         raise errors.cannot_be_performed() if error.number == errors.MISSING and not named else error from None
+    if scopes:
+        context.require_readable(container)
+    return container
 
 
 def bulk_grant_kind(obj: CatalogObject) -> str:

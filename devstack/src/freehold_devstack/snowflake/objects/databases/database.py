@@ -17,7 +17,7 @@ from freehold_devstack.snowflake.catalog.model import (
 from freehold_devstack.snowflake.catalog.network_access import check_rules_unused
 from freehold_devstack.snowflake.catalog.parameters import STORAGE_PARAMETERS
 from freehold_devstack.snowflake.catalog.show_columns import COMMENT, CREATED_ON, NAME, OWNER, OWNER_ROLE_TYPE
-from freehold_devstack.snowflake.catalog.store import CatalogObject, Grant
+from freehold_devstack.snowflake.catalog.store import ORIGIN, CatalogObject, Grant
 from freehold_devstack.snowflake.objects.databases import linked_catalog, replication, shared_database
 from freehold_devstack.snowflake.objects.databases.replication import FAILOVER, PRIMARY, REPLICATION, is_replica
 from freehold_devstack.snowflake.objects.governance.policies import check_unused_outside
@@ -26,7 +26,7 @@ from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, name_from_string, phrases
 from freehold_devstack.snowflake.sql.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.sql.values import Scalar, Text
-from freehold_devstack.snowflake.statements.grants.shares import ORIGIN, is_imported
+from freehold_devstack.snowflake.statements.grants.shares import is_imported
 from freehold_devstack.snowflake.statements.session import make_current
 
 _RETENTION = "DATA_RETENTION_TIME_IN_DAYS"
@@ -83,6 +83,7 @@ def _after_create(context: Context, database: CatalogObject) -> None:
 
 
 def _describe(context: Context, database: CatalogObject) -> ResultSet:
+    shared_database.check_readable(context, database)
     schemas = [schema for schema in context.catalog.members("SCHEMA", database.id) if context.can_see(schema)]
     columns = (timestamp("created_on"), text("name"), text("kind"))
     return ResultSet(columns, [(schema.created_on, schema.name, schema.kind) for schema in schemas])
@@ -156,7 +157,9 @@ def _before_drop(context: Context, database: CatalogObject) -> None:
 # --- Type declaration ---
 
 
-def _kind(_context: Context, database: CatalogObject) -> Scalar:
+def _kind(context: Context, database: CatalogObject) -> Scalar:
+    if database.owner is not None and context.catalog[database.owner].kind == "USER":
+        return "PERSONAL DATABASE"
     if is_system_database(database):
         return "APPLICATION"
     if linked_catalog.is_linked(database):
@@ -231,5 +234,6 @@ TYPE = ObjectType(
         before_drop_restrict=check_unreferenced,
         before_or_alter=_check_create_or_alter,
         check_writable=_check_writable,
+        check_readable=shared_database.check_readable,
     ),
 )

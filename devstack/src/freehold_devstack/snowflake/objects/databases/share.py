@@ -17,14 +17,14 @@ from freehold_devstack.snowflake.catalog.model import (
     StatementForm,
     TypeRegistry,
 )
-from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject, as_strings
+from freehold_devstack.snowflake.catalog.store import ORIGIN, Catalog, CatalogObject, as_strings
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultSet, text, timestamp
 from freehold_devstack.snowflake.sql.values import Boolean, Scalar, Text
 from freehold_devstack.snowflake.statements.grants import privileges
 from freehold_devstack.snowflake.statements.grants.privileges import REFERENCE_USAGE
-from freehold_devstack.snowflake.statements.grants.shares import ORIGIN, shared_database
+from freehold_devstack.snowflake.statements.grants.shares import shared_database
 from freehold_devstack.snowflake.statements.listing import ShowFilters, parse_filters
 
 ACCOUNTS = "ACCOUNTS"

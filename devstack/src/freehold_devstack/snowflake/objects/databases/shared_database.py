@@ -6,14 +6,16 @@ https://docs.snowflake.com/en/user-guide/data-share-consumers
 
 from freehold_devstack.snowflake.catalog.access import is_system_database
 from freehold_devstack.snowflake.catalog.model import Context
-from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.store import ORIGIN, CatalogObject
 from freehold_devstack.snowflake.objects.databases.share import consumer_accounts
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, format_name
-from freehold_devstack.snowflake.statements.grants.shares import ORIGIN, is_imported
+from freehold_devstack.snowflake.statements.grants.shares import is_imported
 
 LISTING = "LISTING"
 """The property that holds the global name of a listing."""
+SAMPLE_SHARE = "SFC_SAMPLES.SAMPLE_DATA"
+"""The share of SNOWFLAKE_SAMPLE_DATA, which is never withdrawn."""
 _LEGACY_NAME_PARTS = 2
 """Number of parts in the legacy name LOCATOR.SHARE."""
 _INAPPLICABLE_SETTINGS = ("TRANSIENT", "DATA_RETENTION_TIME_IN_DAYS", "MAX_DATA_EXTENSION_TIME_IN_DAYS")
@@ -82,9 +84,20 @@ def check_writable(context: Context, database: CatalogObject) -> None:
 
 def origin(context: Context, database: CatalogObject) -> str:
     """Return the `origin` column of SHOW DATABASES."""
-    share = str(database.properties.get(ORIGIN) or "")
-    is_revoked = share and not is_system_database(database) and not _is_shared_with_account(context, share)
-    return "<revoked>" if is_revoked else share
+    return "<revoked>" if _is_withdrawn(context, database) else str(database.properties.get(ORIGIN) or "")
+
+
+def check_readable(context: Context, database: CatalogObject) -> None:
+    """Raise 003030 if the provider has withdrawn the share of a database."""
+    if _is_withdrawn(context, database):
+        raise errors.share_unavailable()
+
+
+def _is_withdrawn(context: Context, database: CatalogObject) -> bool:
+    share = database.properties.get(ORIGIN)
+    if not share or share == SAMPLE_SHARE or is_system_database(database):
+        return False
+    return not _is_shared_with_account(context, str(share))
 
 
 def _is_shared_with_account(context: Context, name: str) -> bool:

@@ -6,7 +6,7 @@ https://docs.snowflake.com/en/sql-reference/sql/grant-privilege-share, grant-dat
 from collections.abc import Mapping, Sequence
 
 from freehold_devstack.snowflake.catalog.model import Context
-from freehold_devstack.snowflake.catalog.store import CatalogObject
+from freehold_devstack.snowflake.catalog.store import ORIGIN, CatalogObject
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.statements.grants.privileges import REFERENCE_USAGE, USAGE, manages_grants
 from freehold_devstack.snowflake.statements.grants.targets import (
@@ -16,9 +16,6 @@ from freehold_devstack.snowflake.statements.grants.targets import (
     ExistingSecurable,
     GrantScope,
 )
-
-ORIGIN = "ORIGIN"
-"""Database property that holds the source share, as ORGANIZATION.ACCOUNT.SHARE."""
 
 _SHAREABLE_PRIVILEGES: Mapping[str, frozenset[str]] = {
     "DATABASE": frozenset({USAGE, REFERENCE_USAGE}),

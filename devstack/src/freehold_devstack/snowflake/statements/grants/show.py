@@ -9,9 +9,17 @@ from functools import cached_property
 from itertools import filterfalse
 from operator import itemgetter
 
-from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, is_system_database
+from freehold_devstack.snowflake.catalog.access import INHERITED, OWNERSHIP, imported_grants, is_system_database
 from freehold_devstack.snowflake.catalog.model import Context, Statement, StatementForm, TypeRegistry
-from freehold_devstack.snowflake.catalog.store import OWNED_SINCE, ROLE_KINDS, SEARCH_OPTIMIZATION, CatalogObject, Grant
+from freehold_devstack.snowflake.catalog.store import (
+    ORIGIN,
+    OWNED_SINCE,
+    PUBLIC,
+    ROLE_KINDS,
+    SEARCH_OPTIMIZATION,
+    CatalogObject,
+    Grant,
+)
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.parser import Parser, format_name
 from freehold_devstack.snowflake.sql.results import ResultColumn, ResultSet, text, timestamp
@@ -29,7 +37,7 @@ from freehold_devstack.snowflake.statements.grants.provided_roles import (
     format_role,
     parse_provided_role,
 )
-from freehold_devstack.snowflake.statements.grants.shares import ORIGIN
+from freehold_devstack.snowflake.statements.grants.shares import is_imported
 from freehold_devstack.snowflake.statements.grants.targets import (
     APPLICATION,
     DATABASE_ROLE,
@@ -91,7 +99,7 @@ class _GrantRow:
 
     @property
     def name(self) -> str:
-        if self.obj.kind == DATABASE_ROLE and self.grant.by is None:
+        if self.obj.kind == DATABASE_ROLE and self.grant.by is None and self.grantee.name == PUBLIC:
             # The roles that Snowflake grants to PUBLIC are listed without their database.
             return self.obj.name
         if self.obj.kind in GRANTEES:
@@ -278,6 +286,7 @@ def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
     catalog = context.catalog
     owned = catalog.owned_by(grantee.id) if grantee.kind in ROLE_KINDS else []
     grants = [grant for obj in owned for grant in _ownership_grants(obj)] + catalog.grants_to(grantee.id)
+    grants += _imported_grants_to(context, grantee)
     grants += filter(is_inherited, catalog.future_grants_to(grantee.id))
     columns = _with_inheritance(context, _COMMON_COLUMNS)
     rows = _sorted_rows(context, grants, _by_kind_and_name)
@@ -285,6 +294,19 @@ def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
     cells += [_search_access_path_cells(row) for row in rows if _has_search_access_path(row)]
     cells.sort(key=itemgetter("granted_on"))
     return _result_from_cells(_TO_USER_COLUMNS if grantee.kind == USER else columns, cells)
+
+
+def _imported_grants_to(context: Context, grantee: CatalogObject) -> list[Grant]:
+    """Return a grant for each object in the databases on which a role has IMPORTED PRIVILEGES."""
+    catalog = context.catalog
+    granted = {grant.on: catalog[grant.on] for grant in catalog.grants_to(grantee.id)}
+    return [
+        grant
+        for database in filter(is_imported, granted.values())
+        for obj in catalog.descendants(database.id)
+        for grant in imported_grants(catalog, database, obj)
+        if grant.to == grantee.id
+    ]
 
 
 def _has_search_access_path(row: _GrantRow) -> bool:
@@ -348,6 +370,7 @@ def _future_order(row: _GrantRow) -> _SortKey:
 def _query_future_grants_in(scope: GrantScope) -> Callable[[Context], ResultSet]:
     def query(context: Context) -> ResultSet:
         container = scope.resolve(context, "SHOW")
+        context.require_readable(container)
         return _result_from_grants(
             context, _FUTURE_COLUMNS, filterfalse(is_inherited, context.catalog.future_grants(container)), _future_order
         )

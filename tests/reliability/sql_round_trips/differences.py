@@ -16,7 +16,7 @@ _ACCEPTED = [re.compile(each) for patterns in EXPECTATIONS["accepted"].values() 
 
 def silent_differences(trip: RoundTrip, case: str) -> Iterator[str]:
     """Yield a sentence for each such difference."""
-    failures = " ".join(f"{each.source}: {each.reason}" for each in trip.result.failures)
+    failures = " ".join(f"{source}: {reason}" for source, reason in _reports(trip))
     elsewhere = [re.compile(each) for each, part in EXPECTATIONS["reported elsewhere"].items() if part in failures]
     for difference in _unreported(trip):
         sentence = f"{difference} [{case}]"
@@ -24,12 +24,18 @@ def silent_differences(trip: RoundTrip, case: str) -> Iterator[str]:
             yield sentence
 
 
+def _reports(trip: RoundTrip) -> Iterator[tuple[str, str]]:
+    """Yield the object and the text of each failure, and of each note on a property that Snowflake does not show."""
+    yield from ((failure.source, failure.reason) for failure in trip.result.failures)
+    yield from ((note.source, f"does not show {note.name}") for note in trip.result.not_shown)
+
+
 def _unreported(trip: RoundTrip) -> Iterator[str]:
     yield from (f"{name} is added" for name in trip.copy.keys() - trip.original.keys())
     for name, values in trip.original.items():
-        reasons = " ".join(each.reason for each in trip.result.failures if _is_same(each.source, name))
+        reasons = " ".join(reason for source, reason in _reports(trip) if _is_same(source, name))
         if name not in trip.copy:
-            if not reasons:
+            if not any(_is_same(failure.source, name) for failure in trip.result.failures):
                 yield f"{name} is missing"
             continue
         # A manifest has Freehold's role and a comment if the owner cannot read the object.

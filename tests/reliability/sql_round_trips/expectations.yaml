@@ -58,8 +58,8 @@ reported elsewhere:
   'ACCOUNT DEVSTACK: RESOURCE_MONITOR': 'cannot write level'
   'PROVIDED ROLES': no kind manages grants on
   ': TAGS\.': not supported by TagAssociation
-  '^(SECRET|GIT REPOSITORY|IMAGE REPOSITORY|SHARE) .*: TAGS\.': cannot write the tags
-  '^(AGGREGATION|JOIN|PROJECTION|STORAGE LIFECYCLE) POLICY .*: TAGS\.': cannot write the tags
+  '^(SECRET|GIT REPOSITORY|IMAGE REPOSITORY|SHARE) .*: TAGS\.': does not show tags
+  '^(AGGREGATION|JOIN|PROJECTION|STORAGE LIFECYCLE) POLICY .*: TAGS\.': does not show tags
   '^GRANT REFERENCE_USAGE .* is missing': reference_usage
 
 # Differences that are neither fixed nor reported, by reason. Each is a regular expression that is searched in

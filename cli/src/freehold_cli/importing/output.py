@@ -27,7 +27,7 @@ from freehold_cli import console
 from freehold_cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
 from freehold_cli.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold_cli.importing.requirements import summarize
-from freehold_cli.importing.result import PREFLIGHT_ADVICE, ImportResult
+from freehold_cli.importing.result import PREFLIGHT_ADVICE, ImportResult, NotShown
 from freehold_cli.manifests.files import read_documents
 from freehold_cli.options import ManifestOptions
 
@@ -141,6 +141,8 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         console.print_table(("REASON", "COUNT", "EXAMPLES"), rows)
     if result.types_without_kind:
         _print_counts("\nTypes without a kind:", "TYPE", result.types_without_kind)
+    if result.not_shown:
+        _print_not_shown(result.not_shown)
     if result.not_visible:
         console.print_heading(f"\nNot visible to the role ({len(set(result.not_visible)):,}):")
         for phrase in sorted({str(gap) for gap in result.not_visible}):
@@ -156,6 +158,15 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         typer.echo(f"The complete lists are at the end of {folder.requirements_path}.")
     if folder.files and not result.not_visible:
         typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
+
+
+def _print_not_shown(not_shown: Sequence[NotShown]) -> None:
+    sources: dict[str, set[str]] = defaultdict(set)
+    for unshown in not_shown:
+        sources[unshown.name].add(unshown.source)
+    console.print_heading("\nSnowflake does not show these properties. Declare them for the objects that have them:")
+    rows = [(name, f"{len(objects):,}", _examples(sorted(objects))) for name, objects in sorted(sources.items())]
+    console.print_table(("PROPERTY", "COUNT", "EXAMPLES"), rows)
 
 
 def _examples(sources: Sequence[str]) -> str:

@@ -70,6 +70,19 @@ class Skipped:
 
 
 @dataclass(frozen=True)
+class NotShown:
+    """A property that an imported object may have, and that Snowflake never shows. It does not set the exit code.
+
+    Attributes:
+        source: The object as messages name it.
+        name: The lowercase name of the property.
+    """
+
+    source: str
+    name: str
+
+
+@dataclass(frozen=True)
 class ImportResult:
     """Everything that an importer found.
 
@@ -82,6 +95,7 @@ class ImportResult:
     skipped: tuple[Skipped, ...] = ()
     types_without_kind: tuple[str, ...] = ()
     not_visible: tuple[Gap, ...] = ()
+    not_shown: tuple[NotShown, ...] = ()
 
     @classmethod
     def merge(cls, results: Iterable[ImportResult]) -> Self:
@@ -92,6 +106,7 @@ class ImportResult:
             tuple(each for part in parts for each in part.skipped),
             tuple(each for part in parts for each in part.types_without_kind),
             tuple(each for part in parts for each in part.not_visible),
+            tuple(unshown for part in parts for unshown in part.not_shown),
         )
 
     @property

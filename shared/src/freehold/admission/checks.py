@@ -38,7 +38,7 @@ from freehold.custom_kind import CustomKind
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import POSTGRES_GROUP
-from freehold.snowflake.model.kind import Kind, ObjectKind
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.touched import dotted_names, name_warnings
 from freehold.snowflake.planner import diff, validation
@@ -185,8 +185,6 @@ def spec_warnings(subject: Subject[Any, Any]) -> Iterator[Finding]:
         messages += kind.warnings(spec)
     elif not subject.describes_existing_object:
         messages += diff.spec_warnings(kind, spec)
-        if isinstance(kind, ObjectKind) and subject.old is None:
-            messages += kind.create.warnings(spec)
     for message in messages:
         yield warning(message)
 

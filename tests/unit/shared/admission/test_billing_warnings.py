@@ -1,4 +1,4 @@
-"""Tests for the warning that an object is billed from its creation on."""
+"""The cost of a new object is a risk in the plan, and not a warning about its manifest."""
 
 from __future__ import annotations
 
@@ -14,10 +14,8 @@ from freehold.snowflake.kinds.registry import KINDS
 POOL = {"instanceFamily": "CPU_X64_XS", "minNodes": 1, "maxNodes": 1}
 
 
-@pytest.mark.parametrize("policies", [{}, {"adoptionPolicy": "adopt"}, {"observeOnly": True}])
 @pytest.mark.parametrize(("kind", "fields"), [("Warehouse", {}), ("ComputePool", POOL)])
-def test_only_a_new_object_is_said_to_start(kind: str, fields: dict[str, Any], policies: dict[str, Any]) -> None:
-    resource = Object({"metadata": {"name": "x"}, "spec": {"name": "X", "managementPolicies": policies, **fields}})
+def test_new_object_that_starts_gets_no_warning(kind: str, fields: dict[str, Any]) -> None:
+    resource = Object({"metadata": {"name": "x"}, "spec": {"name": "X", **fields}})
     subject = Subject(KINDS[kind], resource, resource.parsed(KINDS[kind].spec))
-    assert any("starts on creation" in each.message for each in spec_warnings(subject)) == (not policies)
-    assert not list(spec_warnings(subject.replacing(resource)))
+    assert not list(spec_warnings(subject))

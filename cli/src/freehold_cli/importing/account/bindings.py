@@ -179,11 +179,10 @@ class BindingImporter:
         spec = {**observed.values, **scope.use_role(role.name)}
         errors: list[str] = []
         observation = await self.details.add(kind, found.holder or _ACCOUNT, observation, kind.imports.queries, errors)
-        omitted = {each for each in kind.imports.omitted(observation) if not scope.harmless.ignores(kind, each)}
         failures = (Skipped(source, each, is_failure=True) for each in observed.left_out)
         return ImportResult(
             (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),),
-            (*failures, *report_omitted(source, omitted)),
+            (*failures, *report_omitted(scope, kind, source, observation)),
             not_visible=tuple(Gap(f"details of {source}", str(error)) for error in errors),
         )
 

@@ -15,7 +15,7 @@ from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
 from freehold.snowflake.model.observation import Observation, UnrecognizedRow
 from freehold.snowflake.model.property import Change, Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.unknown_properties import find_unknown, find_unobserved
+from freehold.snowflake.model.unknown_properties import find_not_shown, find_unknown
 from freehold_cli.account.gaps import Gap
 from freehold_cli.account.inventory import ListedObject, ListedType
 from freehold_cli.importing.account.details import Details
@@ -30,7 +30,7 @@ from freehold_cli.importing.account.values import (
     observed_spec,
 )
 from freehold_cli.importing.protection import separate_policies
-from freehold_cli.importing.result import ImportedResource, ImportResult, Skipped
+from freehold_cli.importing.result import ImportedResource, ImportResult, NotShown, Skipped
 from freehold_cli.importing.specs import managed_names
 
 SYSTEM_OBJECT = "system object"
@@ -232,19 +232,15 @@ class ObjectImporter:
         notes = (*found.notes, *role.notes)
         if errors:
             notes += ("Some fields may be missing, because the role could not read them.",)
+        not_shown = _find_not_shown(kind, found, observation)
+        if not_shown:
+            notes += (f"Snowflake does not show {', '.join(not_shown)}. Declare the values that the object has.",)
         resource = ImportedResource(kind.name, name.parts, spec, notes, source=source)
         failures = tuple(Skipped(source, each, is_failure=True) for each in found.left_out)
-        failures += tuple(report_omitted(source, self._omitted(kind, found, observation)))
-        gaps = ImportResult(skipped=failures, not_visible=not_visible)
-        return ImportResult.merge((_with_unknown_properties(resource, unknown), gaps))
-
-    def _omitted(self, kind: Kind, found: ObservedSpec, observation: Observation) -> set[str]:
-        """Return the known properties that the object has, or may have, and that the import cannot write."""
-        harmless = self.scope.harmless
-        names = set(find_unobserved(kind, found.spec, observation, harmless, tracked=()))
-        names.difference_update(kind.imports.not_needed(found.values))
-        names.update(each for each in kind.imports.omitted(observation) if not harmless.ignores(kind, each))
-        return names
+        failures += tuple(report_omitted(self.scope, kind, source, observation))
+        unshown = tuple(NotShown(source, property_name) for property_name in not_shown)
+        left_out = ImportResult(skipped=failures, not_visible=not_visible, not_shown=unshown)
+        return ImportResult.merge((_with_unknown_properties(resource, unknown), left_out))
 
     def _without_policies(
         self, kind: Kind, target: Target, found: ObservedSpec, observation: Observation
@@ -279,6 +275,14 @@ class ObjectImporter:
                 reduced = matching_spec(kind, values, observation, [*found.remarks, note], found.left_out)
                 found = reduced if count_claimed(reduced.spec) < count_claimed(found.spec) else found
         return found
+
+
+def _find_not_shown(kind: Kind, found: ObservedSpec, observation: Observation) -> list[str]:
+    """Return the sorted properties that the object may have, and whose values Snowflake never shows."""
+    names = set(find_not_shown(kind, found.spec, observation, tracked=()))
+    names.difference_update(kind.imports.not_needed(found.values))
+    names.update(kind.imports.not_shown(observation))
+    return sorted(names)
 
 
 def _with_unknown_properties(resource: ImportedResource, names: str) -> ImportResult:

@@ -1,22 +1,21 @@
-"""Failures for the settings that an import cannot write. The ProviderConfig can ignore each of them."""
+"""The settings that an import cannot write. One that is known to be set is a failure, unless it is ignored."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 import orjson
 
 from freehold.base import sql
-from freehold.base.text import format_names
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.kinds.security.account_parameter import ACCOUNT_PARAMETER
-from freehold.snowflake.model.capabilities import BindingSearch
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.account.gaps import Gap
-from freehold_cli.account.inventory import is_system_database
 from freehold_cli.importing.account.scope import ImportScope
-from freehold_cli.importing.result import ImportedResource, ImportResult, Skipped
+from freehold_cli.importing.result import ImportedResource, ImportResult, NotShown, Skipped
 
 
 async def report_bundles(scope: ImportScope) -> ImportResult:
@@ -45,29 +44,20 @@ async def report_bundles(scope: ImportScope) -> ImportResult:
 
 
 async def report_unread_bindings(scope: ImportScope, objects: Sequence[ImportedResource]) -> ImportResult:
-    """Return one failure for all imported objects that may have bindings which no search reads."""
-    failures: list[Skipped] = []
+    """Return a note for each imported object that may have bindings which no search reads, such as tags on a share."""
+    not_shown: list[NotShown] = []
     for kind in filter(scope.is_requested, KINDS.values()):
-        for search in (each for each in kind.imports.searches if each.unread_types):
-            required = await scope.inventory.objects(kind_of(search.requires))
-            if any(not is_system_database(each.parts[0]) for each in required):
-                failures += _unread(scope, search, objects)
-    return ImportResult(skipped=tuple(failures))
+        for search in kind.imports.searches:
+            holders = [resource for resource in objects if KINDS[resource.kind].securable in search.unread_types]
+            if holders and await scope.inventory.objects(kind_of(search.requires)):
+                bindings = SECURABLES[search.requires].plural.lower()
+                not_shown += (NotShown(holder.source, bindings) for holder in holders)
+    return ImportResult(not_shown=tuple(not_shown))
 
 
-def _unread(scope: ImportScope, search: BindingSearch, objects: Sequence[ImportedResource]) -> Iterator[Skipped]:
-    bindings, sources = SECURABLES[search.requires].plural.lower(), []
-    for each in objects:
-        kind = KINDS[each.kind]
-        if kind.securable in search.unread_types and not scope.harmless.ignores(kind, bindings):
-            sources.append(each.source)
-    if sources:
-        reason = f"the import cannot write the {bindings} that such objects may have. {_remedy(bindings)}"
-        yield Skipped(format_names(sorted(sources)), reason, is_failure=True)
-
-
-def report_omitted(source: str, names: Collection[str]) -> Iterator[Skipped]:
-    """Yield one failure for the known properties of an object or binding that are not written, if there are any."""
+def report_omitted(scope: ImportScope, kind: Kind, source: str, observation: Observation) -> Iterator[Skipped]:
+    """Yield one failure for the properties that an object or binding has, and that the import cannot write."""
+    names = {name for name in kind.imports.omitted(observation) if not scope.harmless.ignores(kind, name)}
     if names:
         reason = (
             f"the import cannot write {', '.join(sorted(names))}. Declare the values that the object has, or list "

@@ -311,7 +311,9 @@ class ImportOptions:
         adjust: Returns the fields that depend on others, by manifest name. None removes a field. It receives the
             observation and the values so far. It raises ValueError with the reason if no spec describes the object.
         omitted: Returns the lowercase names of the properties that the object has, but that an import cannot write.
-            It reports them, as it reports the fields that no query shows.
+            Each is a failure.
+        not_shown: Returns the lowercase names of the properties that the object may have, and whose values Snowflake
+            never shows. Each gets a note, as the fields that no query shows do.
         not_needed: Returns the lowercase keywords of those fields that the object cannot have or no longer needs.
         queries: Queries that only these options read. Those of a binding are built for its holder.
         related: Returns more such queries, for other objects that the SHOW row names.
@@ -325,6 +327,7 @@ class ImportOptions:
 
     adjust: Callable[[Observation, Mapping[str, Any]], Mapping[str, object]] = lambda _observation, _values: {}
     omitted: Callable[[Observation], Iterable[str]] = lambda _observation: ()
+    not_shown: Callable[[Observation], Iterable[str]] = lambda _observation: ()
     not_needed: Callable[[Mapping[str, Any]], Iterable[str]] = lambda _values: ()
     queries: tuple[Query, ...] = ()
     related: Callable[[Row], Iterable[Query]] = lambda _row: ()
@@ -483,7 +486,6 @@ class CreateOptions(Part, Generic[S_contra]):
             the field's clause takes effect only with a later ALTER.
         unique_fields: Fields other than the name that must be unique, so they can also cause "already exists".
         or_replace: Returns True if Snowflake has CREATE OR REPLACE for the object of a spec.
-        warnings: Returns warnings about the creation. An edit of the resource does not repeat them.
     """
 
     modifier: Callable[[S_contra], Sql | None] = lambda _spec: None
@@ -496,7 +498,6 @@ class CreateOptions(Part, Generic[S_contra]):
     initial_values: Mapping[str, object] = field(default_factory=dict)
     unique_fields: tuple[str, ...] = ()
     or_replace: Callable[[S_contra], bool] = lambda _spec: True
-    warnings: Callable[[S_contra], Iterable[str]] = lambda _spec: ()
 
     def errors(self, declared: Declared) -> Iterator[str]:
         yield from declared.check_fields("initial_values", self.initial_values)

@@ -79,10 +79,11 @@ def find_unknown(kind: Kind, spec: SnowflakeSpec, observation: Observation, harm
     return sorted({name for name, _ in _unknown_values(kind, spec, observation, harmless)})[:MAX_NAMES]
 
 
-def find_unobserved(
-    kind: Kind, spec: SnowflakeSpec, observation: Observation, harmless: HarmlessValues, tracked: Collection[str]
-) -> list[str]:
-    """Return the properties that an adopted object may have although no query shows them, and that the spec omits."""
+def find_not_shown(kind: Kind, spec: SnowflakeSpec, observation: Observation, tracked: Collection[str]) -> list[str]:
+    """Return the properties that no query shows and that the spec omits, such as the encryption of a stage.
+
+    An adopted object may have them, but most have not. They are therefore not unknown properties.
+    """
     names = set()
     for field in kind.fields:
         prop = field.property
@@ -93,7 +94,7 @@ def find_unobserved(
             names.add(property_name(prop.sql))
     if names:
         names -= {name for name, _ in _cells(kind, observation)}
-    return sorted(each for each in names if not kind.knows(each) and not harmless.ignores(kind, each))
+    return sorted(each for each in names if not kind.knows(each))
 
 
 def reset_by(diff: FieldDiff, unknown: Iterable[str]) -> tuple[str, ...]:

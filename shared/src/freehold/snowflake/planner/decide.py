@@ -39,7 +39,7 @@ from freehold.snowflake.model.property import Change, Target
 from freehold.snowflake.model.risks import disabling_fields
 from freehold.snowflake.model.spec import clone_source
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.model.unknown_properties import reset_by
+from freehold.snowflake.model.unknown_properties import find_not_shown, reset_by
 from freehold.snowflake.planner import diff, hashes, lockouts, statements, validation
 from freehold.snowflake.planner.decide_deletion import recreation_refusal
 from freehold.snowflake.planner.overlap import with_overlap
@@ -204,14 +204,14 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     if blocked := _block_unconfirmed_costs(subject, spec_changes, diffs):
         return blocked
     return (
-        _decide_update(subject, spec_changes, diffs)
+        _decide_update(subject, observed, spec_changes, diffs)
         or lockouts.check_edits(subject, diffs)
         or _decide_without_update(subject, health, diffs)
     )
 
 
 def _decide_update(
-    subject: ReconcileInput, spec_changes: tuple[FieldDiff, ...], diffs: tuple[FieldDiff, ...]
+    subject: ReconcileInput, observed: Observation, spec_changes: tuple[FieldDiff, ...], diffs: tuple[FieldDiff, ...]
 ) -> Update | Blocked | None:
     """Return the update that applies the spec changes and corrects drift, or None if there is nothing to send.
 
@@ -233,8 +233,14 @@ def _decide_update(
         )
     left = tuple(difference for difference in diffs if difference not in to_apply)
     # CREATE OR ALTER would also overwrite the drift that is only reported, and may reset unknown properties.
-    may_redefine = not (left or subject.unknown_properties)
+    may_redefine = not (left or subject.unknown_properties or _may_have_values_not_shown(subject, observed))
     return Update(diffs=to_apply, drift=drift, left=left, may_redefine=may_redefine)
+
+
+def _may_have_values_not_shown(subject: ReconcileInput, observed: Observation) -> bool:
+    """Return True if the creator of an adopted object may have set a property that Snowflake never shows."""
+    is_adopted = subject.ownership is not None and subject.ownership.origin == "adopted"
+    return is_adopted and bool(find_not_shown(subject.kind, subject.spec, observed, subject.tracked))
 
 
 def _decide_without_update(

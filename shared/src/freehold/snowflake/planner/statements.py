@@ -340,16 +340,19 @@ def _uses_separate_statements(prop: Property) -> bool:
 
 
 def _is_lost_if_omitted(field: SpecField, observation: Observation, reset: Collection[str]) -> bool:
-    """Return True if omitting the field would reset a value. Ignores parameters and write-only fields.
+    """Return True if omitting the field would reset a value. Ignores parameters, and values that may not be set.
 
     `reset` names the values that the update resets anyway, such as `columns[AGE].comment`.
     """
     prop = field.property
     observable = prop.observe is not None and not prop.source.startswith("parameters.")
-    if not prop.managed or not prop.allowed_in_create(or_alter=True) or not observable:
+    if not prop.managed or not prop.allowed_in_create(or_alter=True):
         return False
     if prop.is_default and prop.is_default(observation):
         return False
+    if not observable:
+        # Snowflake can show that a value is set without showing the value, as for the encryption key of a stage.
+        return prop.is_default is not None
     observed = prop.read(observation)
     if observed is False and prop.clause is not None:
         return prop.clause(False) is not None

@@ -26,7 +26,7 @@ from freehold_cli.importing.access.resources import GRANT_KINDS
 from freehold_cli.importing.account.claimed import read_claimed
 from freehold_cli.importing.account.read import NothingSelected, read_account
 from freehold_cli.importing.account.scope import ImportScope
-from freehold_cli.importing.result import ImportResult
+from freehold_cli.importing.result import ImportResult, NotShown
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
 from tests.harness.fakes.reconciler import SETTINGS
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
@@ -273,8 +273,6 @@ KEYED = "CREATE TABLE D.S.P (A INT PRIMARY KEY)"
             "table D.S.T",
             "constraints.match",
         ),
-        (("CREATE SHARE E", "CREATE SHARE H", "GRANT USAGE ON DATABASE D TO SHARE H"), "share H", "reference_usage"),
-        (("CREATE TAG D.S.G", "CREATE SHARE E", "CREATE SHARE H"), "share E, share H", "tags"),
         (("SELECT SYSTEM$ENABLE_BEHAVIOR_CHANGE_BUNDLE('2026_08')",), "the account", "bundle_2026_08"),
     ],
 )
@@ -286,6 +284,26 @@ async def test_value_that_is_not_written_is_a_failure_unless_it_is_ignored(
     assert failure.source == source
     assert name in failure.reason
     assert not (await read(rig, ignored=[name], kinds=["all"])).failures
+
+
+@pytest.mark.parametrize(
+    ("statements", "source", "name"),
+    [
+        (("CREATE SHARE E", "CREATE SHARE H", "GRANT USAGE ON DATABASE D TO SHARE H"), "share H", "reference_usage"),
+        (("CREATE TAG D.S.G", "CREATE SHARE E"), "share E", "tags"),
+        (("CREATE STAGE D.S.X URL = 's3://b/'",), "stage D.S.X", "encryption"),
+        (
+            (KEYED, "CREATE SEMANTIC VIEW D.S.X TABLES (D.S.P) DIMENSIONS (P.A AS A)"),
+            "semantic view D.S.X",
+            "max_staleness",
+        ),
+    ],
+)
+async def test_value_that_snowflake_never_shows_is_only_noted(
+    statements: Sequence[str], source: str, name: str
+) -> None:
+    result = await read(account(*statements), kinds=["all"])
+    assert (result.not_shown, result.failures, result.not_visible) == ((NotShown(source, name),), (), ())
 
 
 async def test_key_without_its_table_reports_its_properties() -> None:

@@ -17,7 +17,7 @@ from functools import partial
 from freehold.base.large_inputs import without_blocking
 from freehold.kube.errors import ApiError, Conflict
 from freehold.snowflake.model.observation import Observation
-from freehold.snowflake.model.unknown_properties import HarmlessValues, find_unknown, find_unobserved
+from freehold.snowflake.model.unknown_properties import HarmlessValues, find_unknown
 from freehold.snowflake.planner.state import ObservedState, ReconcileInput
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, harmless_values
 from freehold_controllers.snowflake.managed.base.context import ManagedResource
@@ -57,17 +57,10 @@ class UnknownProperties:
         return sorted({*found, *self._writer.unknown_properties})
 
     async def find(self, inputs: ReconcileInput, state: ObservedState | None) -> tuple[str, ...]:
-        """Report the unknown properties of an owned object, and return the names of all that a recreation could lose.
-
-        For an adopted object, they include the properties that cannot be observed, because another user may have set
-        them. Grants and attachments have none.
-        """
+        """Report the unknown properties of an owned object, and return their names. A binding has none."""
         if inputs.kind.has_bindings or inputs.ownership is None or not isinstance(state, Observation):
             return ()
-        names = await self.report(state)
-        if inputs.ownership.origin == "adopted":
-            names += find_unobserved(inputs.kind, inputs.spec, state, self._harmless, inputs.tracked)
-        return tuple(dict.fromkeys(names))
+        return tuple(await self.report(state))
 
     async def record_created(self, state: ObservedState) -> None:
         """Record the values of a new object as harmless. If that fails, they are reported until the next creation."""

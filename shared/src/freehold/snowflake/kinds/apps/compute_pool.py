@@ -110,7 +110,7 @@ class ComputePoolSpec(ObjectSpec):
     )
     """Resumes a suspended pool when a service or job starts. Defaults to true."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
-    """Creates the pool in the suspended state. Has no effect after creation."""
+    """Creates the pool in the suspended state. Otherwise it starts, and is billed. Has no effect after creation."""
     auto_suspend_secs: int | None = prop(
         "AUTO_SUSPEND_SECS", show="auto_suspend_secs", ge=0, initial=3600, decides="cost", risk=IDLE_TIME
     )
@@ -136,11 +136,6 @@ def _validate(spec: ComputePoolSpec) -> Iterator[str]:
     families = [spec.instance_family, *(spec.backup_instance_families or ())]
     for family in sorted(duplicate_names(families)):
         yield field_error("spec.backupInstanceFamilies", f"{family} is a duplicate or the instanceFamily; remove it")
-
-
-def _creation_warnings(spec: ComputePoolSpec) -> Iterator[str]:
-    if not spec.initially_suspended:
-        yield "the pool starts on creation and its nodes are billed; set initiallySuspended to true"
 
 
 def _check_health(observation: Observation) -> Pending | None:
@@ -185,7 +180,7 @@ COMPUTE_POOL = ObjectKind(
         compared={"state"},
     ),
     # A backup family must be removed before it becomes the instance family.
-    create=CreateOptions(or_replace=lambda _spec: False, warnings=_creation_warnings),
+    create=CreateOptions(or_replace=lambda _spec: False),
     alter=AlterOptions(separator=" ", discriminator="instanceFamily"),
     drop=DropOptions(
         blockers=(

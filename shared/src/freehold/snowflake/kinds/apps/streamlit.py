@@ -98,7 +98,7 @@ def _observe_source(observation: Observation) -> object:
     return UNKNOWN if location is UNKNOWN else location is not None
 
 
-def _omitted(observation: Observation) -> Iterator[str]:
+def _not_shown(observation: Observation) -> Iterator[str]:
     """An app without a root location has its own copy of its files, and does not show their source."""
     if _observe_root_location(observation) is None:
         yield "from"
@@ -263,5 +263,5 @@ STREAMLIT = ObjectKind(
     ),
     validate=lambda spec: handlers.secret_errors(spec.secrets or ()),
     warnings=_warnings,
-    imports=ImportOptions(omitted=_omitted),
+    imports=ImportOptions(not_shown=_not_shown),
 )

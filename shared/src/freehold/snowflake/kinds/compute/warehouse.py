@@ -314,7 +314,9 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     )
     """Resumes a suspended warehouse when a query is submitted."""
     initially_suspended: bool | None = prop("INITIALLY_SUSPENDED", create_only=True)
-    """Creates the warehouse in the suspended state. Has no effect after creation."""
+    """Creates the warehouse in the suspended state. Otherwise it starts, and is billed for at least a minute. Has no
+    effect after creation.
+    """
     resource_monitor: Annotated[Name, Names("RESOURCE MONITOR", "use")] | None = prop(
         "RESOURCE_MONITOR",
         show="resource_monitor",
@@ -408,11 +410,6 @@ def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
     return old != new and ADAPTIVE not in (old, new)
 
 
-def _creation_warnings(spec: WarehouseSpec) -> Iterator[str]:
-    if not spec.initially_suspended and spec.warehouse_type != ADAPTIVE:
-        yield "the warehouse starts on creation and is billed for at least a minute; set initiallySuspended to true"
-
-
 def _warnings(spec: WarehouseSpec) -> Iterator[str]:
     size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
     if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):
@@ -491,8 +488,7 @@ WAREHOUSE = ObjectKind(
         }
     ),
     create=CreateOptions(
-        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
-        warnings=_creation_warnings,
+        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None
     ),
     alter=AlterOptions(
         separator=" ",

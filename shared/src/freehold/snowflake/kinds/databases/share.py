@@ -162,7 +162,7 @@ def _validate(spec: ShareSpec) -> Iterator[str]:
         yield field_error("spec.accounts", f"duplicate account {duplicates[0]}")
 
 
-def _omitted(observation: Observation) -> Iterator[str]:
+def _not_shown(observation: Observation) -> Iterator[str]:
     # SHOW GRANTS never lists this privilege. A share can have it only after it has a database.
     if observation.row.get("database_name"):
         yield "reference_usage"
@@ -198,5 +198,5 @@ SHARE = ObjectKind(
     ),
     rules=(only_when(("shareRestrictions",), "has(self.accounts)", "shareRestrictions requires accounts"),),
     validate=_validate,
-    imports=ImportOptions(omitted=_omitted),
+    imports=ImportOptions(not_shown=_not_shown),
 )

@@ -194,9 +194,9 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
     return {"signature": arguments}
 
 
-def _omitted(observation: Observation) -> Iterator[str]:
+def _not_shown(observation: Observation) -> Iterator[str]:
     if not _declared_signature(observation):
         yield "signature.precision"
 
 
-IMPORTS = ImportOptions(adjust=_imported, omitted=_omitted, queries=(_DDL,))
+IMPORTS = ImportOptions(adjust=_imported, not_shown=_not_shown, queries=(_DDL,))

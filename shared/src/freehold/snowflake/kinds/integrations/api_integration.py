@@ -360,7 +360,7 @@ _GIT = "self.apiProvider == 'git_https_api'"
 _SECRET_FIELDS = ("allowedAuthenticationSecrets", "allowedAuthenticationSecretRefs")
 
 
-def _omitted(observation: Observation) -> Iterator[str]:
+def _not_shown(observation: Observation) -> Iterator[str]:
     if _provider(observation) == "git_https_api":
         yield "allowed_authentication_secrets"
 
@@ -413,5 +413,5 @@ API_INTEGRATION = IntegrationKind(
     ),
     validate=validate_allowed_secrets,
     warnings=_warnings,
-    imports=ImportOptions(omitted=_omitted, not_needed=lambda _values: ("allowed_authentication_secrets",)),
+    imports=ImportOptions(not_shown=_not_shown, not_needed=lambda _values: ("allowed_authentication_secrets",)),
 )

@@ -192,7 +192,10 @@ class ExternalStageSpec(RenamableSpec, InSchemaSpec):
     )
     """Cloud credentials for a stage without a storage integration. Removal uses CREATE OR ALTER."""
     encryption: ExternalEncryption | None = prop(
-        "ENCRYPTION", codec=PropertyGroup(ExternalEncryption), reset=Reset(from_spec=lambda _spec: {"TYPE": "NONE"})
+        "ENCRYPTION",
+        codec=PropertyGroup(ExternalEncryption),
+        reset=Reset(from_spec=lambda _spec: {"TYPE": "NONE"}),
+        is_default=lambda observation: observation.row.get("has_encryption_key") != "Y",
     )
     """Encryption of the files. Snowflake does not report these settings."""
     use_privatelink_endpoint: bool | None = prop(

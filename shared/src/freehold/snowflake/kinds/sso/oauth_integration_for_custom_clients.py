@@ -90,7 +90,7 @@ class OAuthIntegrationForCustomClientsSpec(SnowflakeOAuthSpec):
     """Second public key, for rotation."""
 
 
-def _omitted(observation: Observation) -> Iterator[str]:
+def _not_shown(observation: Observation) -> Iterator[str]:
     for keyword in ("OAUTH_CLIENT_RSA_PUBLIC_KEY", "OAUTH_CLIENT_RSA_PUBLIC_KEY_2"):
         if describe_property(f"{keyword}_FP", missing="")(observation):
             yield keyword.lower()
@@ -131,7 +131,7 @@ OAUTH_INTEGRATION_FOR_CUSTOM_CLIENTS = IntegrationKind(
         ),
     ),
     warnings=_snowflake_oauth.warnings,
-    imports=ImportOptions(omitted=_omitted),
+    imports=ImportOptions(not_shown=_not_shown),
     sql_reference="sql/create-security-integration-oauth-snowflake",
     verify=ADDS_LOGIN,
 )

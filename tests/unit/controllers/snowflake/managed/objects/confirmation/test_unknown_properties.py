@@ -107,11 +107,38 @@ async def test_storage_location_with_an_unknown_key_is_added_again_only_with_a_c
     assert estate.sync_error(key) == ""
 
 
-async def test_field_without_an_observer_may_be_set_on_an_adopted_object(estate: Estate) -> None:
-    create = "CREATE STAGE D.PUBLIC.X URL = 's3://b/' ENCRYPTION = (TYPE = 'AWS_SSE_S3')"
-    key = await adopt(estate, "ExternalStage", create, url="s3://b/")
+DIRECTORY = {"enable": True, "autoRefresh": True}
+
+
+async def test_field_that_snowflake_never_shows_needs_no_confirmation(estate: Estate) -> None:
+    key = await adopt(estate, "ExternalStage", "CREATE STAGE D.PUBLIC.X URL = 's3://b/'", url="s3://b/")
+    (statement,) = await estate.reconcile(estate.edit(key, directory=DIRECTORY))
+    assert statement.startswith("CREATE OR ALTER")
     assert unknown(estate, key) is None
-    await confirm_reset(estate, estate.edit(key, directory={"enable": True, "autoRefresh": True}), "encryption")
+
+
+async def test_edit_of_an_adopted_semantic_view_needs_no_confirmation(estate: Estate) -> None:
+    create = "CREATE SEMANTIC VIEW D.PUBLIC.X TABLES (D.PUBLIC.T) DIMENSIONS (T.A AS A)"
+    tables = [{"name": "T", "tableName": "D.PUBLIC.T"}]
+    dimension = {"table": "T", "name": "A", "expression": "A"}
+    key = await adopt(estate, "SemanticView", create, tables=tables, dimensions=[dimension])
+    (statement,) = await estate.reconcile(estate.edit(key, dimensions=[{**dimension, "expression": "A + 1"}]))
+    assert statement.startswith("CREATE OR ALTER")
+
+
+async def test_encryption_key_that_snowflake_shows_as_set_is_not_reset(estate: Estate) -> None:
+    create = "CREATE STAGE D.PUBLIC.X URL = 's3://b/' ENCRYPTION = (TYPE = 'AWS_SSE_KMS' KMS_KEY_ID = 'k')"
+    key = await adopt(estate, "ExternalStage", create, url="s3://b/")
+    assert await estate.reconcile(estate.edit(key, directory=DIRECTORY)) == []
+    assert "also set encryption" in estate.sync_error(key)
+
+
+async def test_alter_is_preferred_while_an_adopted_object_may_have_a_value_that_is_not_shown(estate: Estate) -> None:
+    policies = {"adoptionPolicy": "adopt", "createOrAlter": True}
+    create = "CREATE STAGE D.PUBLIC.X URL = 's3://b/' ENCRYPTION = (TYPE = 'AWS_SSE_S3')"
+    key = await adopt(estate, "ExternalStage", create, url="s3://b/", managementPolicies=policies)
+    (statement,) = await estate.reconcile(estate.edit(key, comment="Landing zone"))
+    assert statement.startswith("ALTER STAGE")
 
 
 async def test_parameter_without_a_field_needs_a_confirmation_instead_of_a_recreation(estate: Estate) -> None:

@@ -2,6 +2,7 @@
 accounts:
   - organization: ACME
     name: DEMO
+    used: true
     roles:
       FREEHOLD: {comment: Owns the objects that are declared in Kubernetes, granted_to: [ACCOUNTADMIN]}
     users:

@@ -157,7 +157,9 @@ def delete(demo: AnyDemo) -> None:
     demo.expect(sorted(drops) == [f"DROP {each}" for each in created], "a DROP of each created object, and no other")
     demo.run("kubectl get claims")
     demo.screen.command("SHOW DATABASES", prompt="ACCOUNTADMIN>")
-    databases = [row for row in demo.account.execute("ACCOUNTADMIN", "SHOW DATABASES") if row["name"] != "SNOWFLAKE"]
+    rows = demo.account.execute("ACCOUNTADMIN", "SHOW DATABASES")
+    # The other databases of the used account have no part in the tour.
+    databases = [row for row in rows if row["name"] == "LEGACY" or row["owner"] == "FREEHOLD"]
     for row in databases:
         demo.screen.output(f"{row['name']}, owned by {row['owner']}: {row['comment']}")
     demo.expect([row["name"] for row in databases] == ["LEGACY"], "only the unmanaged database to remain")

@@ -20,7 +20,7 @@ app = typer.Typer(add_completion=False, pretty_exceptions_enable=False)
 
 
 CI_JOB_SECONDS = 30
-"""Interval at which the CI job of a used account replaces a database."""
+"""Interval at which the CI job of --used replaces a database."""
 
 
 class EditionOption(StrEnum):
@@ -112,7 +112,7 @@ def serve(
             control_token=control_token_file.read_text().strip() if control_token_file else None,
         )
     with _as_usage_error("--host, --port, --cert, --key or --ready-file"):
-        asyncio.run(_serve(emulator, loaded_seed.accounts, ready_file))
+        asyncio.run(_serve(emulator, loaded_seed.accounts, ready_file, runs_ci_job=used))
 
 
 @contextmanager
@@ -124,7 +124,9 @@ def _as_usage_error(options: str) -> Iterator[None]:
         raise typer.BadParameter(str(error), param_hint=options) from error
 
 
-async def _serve(emulator: SnowflakeEmulator, accounts: list[SeedAccount], ready_file: Path | None) -> None:
+async def _serve(
+    emulator: SnowflakeEmulator, accounts: list[SeedAccount], ready_file: Path | None, *, runs_ci_job: bool
+) -> None:
     stopped = asyncio.Event()
     loop = asyncio.get_running_loop()
     for signum in (signal.SIGINT, signal.SIGTERM):
@@ -136,9 +138,8 @@ async def _serve(emulator: SnowflakeEmulator, accounts: list[SeedAccount], ready
         names = ", ".join(f"{account.organization}-{account.name}" for account in accounts)
         typer.echo(f"Snowflake emulator ready on {address} for {names}, CA {emulator.certificate.ca}")
         while not await _is_set_within(stopped, CI_JOB_SECONDS):
-            for account in accounts:
-                if account.used:
-                    emulator.run_ci_job(account.name)
+            if runs_ci_job:
+                emulator.run_ci_job(accounts[0].name)
 
 
 async def _is_set_within(event: asyncio.Event, seconds: float) -> bool:

@@ -34,6 +34,7 @@ SEED = Seed(
         SeedAccount(
             organization="ACME",
             name="DEMO",
+            used=True,
             roles={"FREEHOLD": SeedRole(granted_to=["ACCOUNTADMIN"])},
             users={"FREEHOLD": SeedUser(roles=["FREEHOLD"], default_role="FREEHOLD")},
             statements=[
@@ -42,7 +43,7 @@ SEED = Seed(
         )
     ]
 )
-"""The account after step 3 of docs/install.md, except for the user's public key."""
+"""The used account after step 3 of docs/install.md, except for the user's public key."""
 
 VOLUME = Path("/var/lib/emulator")
 """An emptyDir: the account and the certificate authority survive a container restart, but not the pod."""

@@ -16,6 +16,7 @@ from typer.testing import CliRunner
 import freehold_devstack
 from freehold_devstack import cli
 from freehold_devstack.base.errors import DevstackError
+from freehold_devstack.snowflake.catalog.metering import Usage
 from freehold_devstack.snowflake.command import app
 from freehold_devstack.snowflake.server.control_client import ControlApiError, ControlClient
 from freehold_devstack.snowflake.server.tls import issue
@@ -122,6 +123,8 @@ def test_invalid_option_is_rejected_with_reason(tmp_path: Path, option: str, mes
         ("accounts: [{users: {U: {roles: [NOBODY]}}}]", "no such role: NOBODY"),
         ("accounts: [{roles: {R: {owner: NOBODY}}}]", "no such role: NOBODY"),
         ("accounts: [{users: {U: {rsa_public_key: AAAA}}}]", "users.U.rsa_public_key"),
+        ("accounts: [{ci_job: true}]", "ci_job needs a used account"),
+        ("accounts: [{used: true, users: {MORGAN: {}}}]", "conflicts with the used account"),
         ("accounts: [{name: A}, {name: B}]", "the locator FH00001 already exists"),
         ("accounts: [{statements: [CREATE THING]}]", "account DEVSTACK, CREATE THING: SQL compilation error"),
     ],
@@ -175,6 +178,16 @@ def exercise_control_client(control: ControlClient) -> None:
     control.skew(60)
     control.fault("SELECT", "error", number=603)
     control.clear_faults()
+
+
+async def test_used_account_starts_in_the_edition_and_reports_its_usage(tmp_path: Path) -> None:
+    ready = tmp_path / "ready.json"
+    async with run_emulator(tmp_path, "--used", "--edition=standard", f"--ready-file={ready}"):
+        control = ControlClient.read(ready)
+        with pytest.raises(ControlApiError, match="Unsupported feature"):
+            control.sql("SHOW MASKING POLICIES", role="SYSADMIN")
+        control.sql("ALTER WAREHOUSE LOGISTICS_WH RESUME", role="SYSADMIN")
+        assert control.usage() == control.usage("DEVSTACK") == Usage(0, 0, resumptions=1, billed_seconds=60)
 
 
 async def test_sql_command_runs_statement_in_demo_account(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

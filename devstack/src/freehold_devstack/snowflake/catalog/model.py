@@ -15,6 +15,7 @@ from typing import Protocol
 from freehold_devstack.snowflake.catalog.access import KNOWN_PRIVILEGES, OWNERSHIP, Authorizer
 from freehold_devstack.snowflake.catalog.grammar import Clause, CustomClause, ObjectProperty, PropertyValues, Setting
 from freehold_devstack.snowflake.catalog.identity import AccountIdentity
+from freehold_devstack.snowflake.catalog.metering import WarehouseMeter
 from freehold_devstack.snowflake.catalog.parameters import PARAMETERS, EffectiveValue, effective_value
 from freehold_devstack.snowflake.catalog.sessions import Session
 from freehold_devstack.snowflake.catalog.store import ORIGIN, Catalog, CatalogObject, RecordChange, as_mapping
@@ -51,6 +52,7 @@ class Context:
         now: Milliseconds since the Unix epoch.
         parameters: Session parameters that the client sent for this statement only.
         peers: Catalogs of the other emulated accounts, by ORGANIZATION.ACCOUNT.
+        meter: The running time of the account's warehouses.
         aborted: IDs of users and warehouses whose queries are aborted after the statement. The statement adds them.
         peer_changes: Changes that the statement makes in other accounts, by ORGANIZATION.ACCOUNT.
     """
@@ -62,6 +64,7 @@ class Context:
     now: int
     parameters: Mapping[str, Scalar] = field(default_factory=dict)
     peers: Mapping[str, Catalog] = field(default_factory=dict)
+    meter: WarehouseMeter = field(default_factory=WarehouseMeter)
     aborted: set[int] = field(default_factory=set)
     peer_changes: dict[str, list[RecordChange]] = field(default_factory=dict)
 
@@ -290,6 +293,19 @@ class Context:
         """Return the warehouse with this exact name, or None if it is missing or not visible."""
         warehouse = self.catalog.find("WAREHOUSE", name)
         return warehouse if warehouse is not None and self.can_see(warehouse) else None
+
+    def use_warehouse(self) -> None:
+        """Run the statement in the session's warehouse, which resumes if it is suspended.
+
+        Raises:
+            SqlError: 000606 if the session has no warehouse, or if it is suspended and does not resume automatically.
+        """
+        warehouse = self.current("WAREHOUSE")
+        if warehouse is None:
+            raise errors.no_warehouse()
+        if self.meter.state(warehouse, self.now) == "SUSPENDED" and not warehouse.properties["AUTO_RESUME"]:
+            raise errors.no_warehouse()
+        self.meter.query(warehouse, self.now)
 
     def require_provided(self, kind: str, name: Name) -> None:
         """Raise 002003 unless the seed provides this object of a kind that the emulator cannot create."""

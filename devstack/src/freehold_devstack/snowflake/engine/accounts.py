@@ -2,6 +2,7 @@
 
 from freehold_devstack.snowflake.auth.authenticator import Authenticator
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
+from freehold_devstack.snowflake.catalog.metering import WarehouseMeter
 from freehold_devstack.snowflake.catalog.store import Catalog, CatalogObject
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 
@@ -18,12 +19,14 @@ class EmulatedAccount:
         issuers: Token issuers whose signatures can be verified.
 
     Attributes:
-        client_statements: The number of statements of clients that have succeeded.
+        statements, rows: The number of statements that clients have sent, and of the rows in their results.
     """
 
     def __init__(self, seed: SeedAccount, issuers: TrustedIssuers) -> None:
         self.seed = seed
-        self.client_statements = 0
+        self.statements = 0
+        self.rows = 0
+        self.meter = WarehouseMeter()
         self.identity = seed.identity()
         self.catalog = Catalog()
         self.authenticator = Authenticator(

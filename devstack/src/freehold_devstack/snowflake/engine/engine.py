@@ -10,6 +10,7 @@ from functools import partial
 
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
 from freehold_devstack.snowflake.catalog.effects import format_effects, net_changes
+from freehold_devstack.snowflake.catalog.metering import Usage
 from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.sessions import Session
 from freehold_devstack.snowflake.catalog.store import RecordChange
@@ -153,19 +154,23 @@ class Engine:
                 run_ci_job(self._context_as(account, CI_ROLE), drop_newest=drop_newest)
             self._save(account, None, net_changes(changes))
 
-    def _drive_ci_job(self, query: Query) -> None:
+    def _drive_ci_job(self, account: EmulatedAccount, result: ResultSet) -> None:
         """Run the CI job after a client's statement, at the same points in each run of a test.
 
         The newest database is dropped as soon as a client has listed it. The oldest lasts for some statements.
         """
-        account = self.accounts[query.session.account]
-        if not account.seed.ci_job or query.result is None:
-            return
-        account.client_statements += 1
-        if lists_newest_database(account.catalog, query.result):
-            self.run_ci_job(query.session.account, drop_newest=True)
-        if account.client_statements % STATEMENTS_PER_RUN == 0:
-            self.run_ci_job(query.session.account)
+        if lists_newest_database(account.catalog, result):
+            self.run_ci_job(account.identity.name, drop_newest=True)
+        if account.statements % STATEMENTS_PER_RUN == 0:
+            self.run_ci_job(account.identity.name)
+
+    def usage(self, account: str | None = None) -> Usage:
+        """Return the consumption of an account, by default of the first, or raise `UnknownNameError`."""
+        target = self._account_or_first(account)
+        return Usage(target.statements, target.rows, target.meter.resumptions, target.meter.billed_seconds(self.now()))
+
+    def _account_or_first(self, name: str | None) -> EmulatedAccount:
+        return next(iter(self.accounts.values())) if name is None else self.account(name)
 
     def effects(self, entry: JournalEntry) -> list[str]:
         """Return the changes that a statement made, one line per change."""
@@ -179,11 +184,11 @@ class Engine:
             return existing
         query = Query(str(uuid.uuid4()), session, request)
         self.queries.add(query)
+        self.accounts[session.account].statements += 1
         entry = self._begin(query)
         fault = self.faults.take(self.fault_subject(session, request.text), "error", "delay", "hang")
         if fault is None and not request.delay:
-            self._execute(query, entry)
-            self._drive_ci_job(query)
+            self._execute_for_client(query, entry)
         else:
             self.queries.start(query, asyncio.create_task(self._run_delayed(query, entry, fault)))
         return query
@@ -204,7 +209,7 @@ class Engine:
 
     def session_as(self, *, role: str, user: str | None = None, account: str | None = None) -> Session:
         """Return a session without a login. See `run_as` for the arguments."""
-        target = next(iter(self.accounts.values())) if account is None else self.account(account)
+        target = self._account_or_first(account)
         return Session(
             id=0,
             account=target.identity.name,
@@ -240,8 +245,17 @@ class Engine:
         except asyncio.CancelledError:
             self._fail(query, entry, errors.canceled())
         else:
-            self._execute(query, entry)
-            self._drive_ci_job(query)
+            self._execute_for_client(query, entry)
+
+    def _execute_for_client(self, query: Query, entry: JournalEntry) -> None:
+        self._execute(query, entry)
+        if query.result is None:
+            return
+        account = self.accounts[query.session.account]
+        results = (part.result for part in query.children or (query,))
+        account.rows += sum(len(result.rows) for result in results if result is not None)
+        if account.seed.ci_job:
+            self._drive_ci_job(account, query.result)
 
     def _execute(self, query: Query, entry: JournalEntry) -> None:
         """Run a query to completion and record its outcome."""
@@ -319,7 +333,9 @@ class Engine:
         """Return the context for a statement that starts now. `parameters` apply to that statement only."""
         account = self.accounts[session.account]
         peers = {each.identity.qualified: each.catalog for each in self.accounts.values() if each is not account}
-        return Context(self._types, account.identity, account.catalog, session, self.now(), parameters or {}, peers)
+        return Context(
+            self._types, account.identity, account.catalog, session, self.now(), parameters or {}, peers, account.meter
+        )
 
     # --- Journal ---
 

@@ -68,8 +68,7 @@ class SelectHistory:
             records = history.function_records(context, self.journal, self.function, self.arguments or {})
         else:
             records = history.view_records(context, self.journal)
-        if context.current("WAREHOUSE") is None:
-            raise errors.no_warehouse()
+        context.use_warehouse()
         if self.condition is not None:
             records = list(filter(self.condition, records))
         records.sort(key=lambda each: (each.get(self.order) is None, each.get(self.order)), reverse=self.descending)

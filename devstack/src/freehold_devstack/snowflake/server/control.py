@@ -1,4 +1,4 @@
-"""The emulator's control API: journal, fault injection, clock skew and external statements. Requires a token."""
+"""The emulator's control API: journal, usage, fault injection, clock skew and external statements. Requires a token."""
 
 import hmac
 from collections.abc import Awaitable, Callable
@@ -73,6 +73,7 @@ class ControlApi:
             web.get("/devstack/journal", self._authenticated(self._journal)),
             web.get("/devstack/journal/latest", self._authenticated(self._latest)),
             web.get("/devstack/journal/{sequence}/effects", self._authenticated(self._effects)),
+            web.get("/devstack/usage", self._authenticated(self._usage)),
             web.post("/devstack/faults", self._authenticated(self._add_fault)),
             web.delete("/devstack/faults", self._authenticated(self._clear_faults)),
             web.put("/devstack/frozen/{account}", self._authenticated(self._freeze)),
@@ -109,6 +110,9 @@ class ControlApi:
         if not entries:
             raise UnknownNameError(f"entry {request.match_info['sequence']}")
         return _json_response(self._engine.effects(entries[0]))
+
+    async def _usage(self, request: web.Request) -> web.Response:
+        return _json_response(self._engine.usage(request.query.get("account")))
 
     async def _add_fault(self, request: web.Request) -> web.Response:
         fault = Fault.model_validate_json(await request.read())

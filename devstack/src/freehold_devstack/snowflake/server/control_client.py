@@ -11,6 +11,7 @@ from typing import Any, Self
 
 import urllib3
 
+from freehold_devstack.snowflake.catalog.metering import Usage
 from freehold_devstack.snowflake.engine.journal import JournalEntry, JournalReader, entry_from_dict
 
 REQUEST_TIMEOUT_SECONDS = 20.0
@@ -69,6 +70,10 @@ class ControlClient(JournalReader):
         """Return the changes that a statement made. See `freehold_devstack.snowflake.catalog.effects`."""
         effects: list[str] = self._call("GET", f"journal/{entry.sequence}/effects")
         return effects
+
+    def usage(self, account: str | None = None) -> Usage:
+        """Return the consumption of an account, by default of the first."""
+        return Usage(**self._call("GET", "usage" if account is None else f"usage?account={account}"))
 
     def fault(self, match: str, action: str, **options: Any) -> None:
         """Inject a fault into the next matching statements. See `freehold_devstack.snowflake.engine.faults.Fault`."""

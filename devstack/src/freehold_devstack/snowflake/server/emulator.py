@@ -14,6 +14,7 @@ from aiohttp import web
 from freehold_devstack.snowflake.auth import jws
 from freehold_devstack.snowflake.auth.issuer import ISSUER_PATH, Issuer
 from freehold_devstack.snowflake.auth.trusted_keys import TrustedIssuers
+from freehold_devstack.snowflake.catalog.metering import Usage
 from freehold_devstack.snowflake.catalog.sessions import Session, SessionStore
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.faults import FaultInjector
@@ -144,6 +145,10 @@ class SnowflakeEmulator:
             ValueError: An account with this name already exists.
         """
         self._engine.add_accounts(account)
+
+    def usage(self, account: str | None = None) -> Usage:
+        """Return the consumption of an account, by default of the first."""
+        return self._engine.usage(account)
 
     def run_ci_job(self, account: str) -> None:
         """Replace the oldest database of a used account's CI job."""

@@ -74,8 +74,7 @@ class SelectFromFunction:
         filters = [(_column_index(function, condition.item), condition) for condition in self.conditions]
         keys = [(_column_index(function, item), descending) for item, descending in self.order]
         selected = [column for item in self.items for column in _selected_columns(function, item)]
-        if context.current("WAREHOUSE") is None:
-            raise errors.no_warehouse()
+        context.use_warehouse()
         arguments = {name: context.identity.locator if each is None else each for name, each in self.arguments.items()}
         rows = [
             row

@@ -165,19 +165,23 @@ def with_state(context: Context, properties: dict[str, Value]) -> dict[str, Valu
 
 
 def state_of(context: Context, warehouse: CatalogObject) -> str:
-    """Return the current state. Emulated warehouses are always idle, so AUTO_SUSPEND counts from the last resume."""
-    state, auto_suspend = str(warehouse.properties["STATE"]), warehouse.properties["AUTO_SUSPEND"]
-    started = warehouse.properties["RESUMED_ON"]
-    if state == "STARTED" and isinstance(auto_suspend, int) and isinstance(started, int) and auto_suspend:
-        return "SUSPENDED" if context.now > started + auto_suspend * 1000 else state
-    return state
+    return context.meter.state(warehouse, context.now)
 
 
 def _set_state(context: Context, warehouse: CatalogObject, state: str) -> None:
     changed: dict[str, Scalar] = {"STATE": state, "UPDATED_ON": context.now}
     if state == "STARTED":
         changed["RESUMED_ON"] = context.now
+        context.meter.resume(warehouse, context.now)
+    else:
+        context.meter.suspend(warehouse, context.now)
     context.catalog.set_properties(warehouse, changed)
+
+
+def _after_create(context: Context, warehouse: CatalogObject) -> None:
+    if warehouse.properties["STATE"] == "STARTED":
+        context.meter.resume(warehouse, context.now)
+    make_current(context, warehouse)
 
 
 def _reject_adaptive(warehouse: CatalogObject) -> None:
@@ -291,7 +295,12 @@ def normalize_warehouse(context: Context, draft: CatalogObject, given: frozenset
     check_tables(context, properties.get(TABLES, ()), "CREATE")
     properties = _apply_defaults(context, kind, properties, old, given)
     _check_combinations(kind, properties)
-    return replace(draft, properties=with_state(context, properties), parameters=_cap_timeout(kind, draft.parameters))
+    draft = replace(draft, properties=with_state(context, properties), parameters=_cap_timeout(kind, draft.parameters))
+    if draft.properties["STATE"] == "STARTED":
+        context.meter.reschedule(draft, context.now)
+    else:
+        context.meter.suspend(draft, context.now)
+    return draft
 
 
 def _check_conversion(old: CatalogObject, kind: str) -> None:
@@ -547,6 +556,7 @@ TYPE = ObjectType(
     describe=_describe,
     lifecycle=LifecycleHooks(
         normalize=normalize_warehouse,
-        after_create=make_current,
+        after_create=_after_create,
+        before_drop=lambda context, warehouse: context.meter.suspend(warehouse, context.now),
     ),
 )

@@ -69,8 +69,7 @@ class ChangeRows:
             raise errors.unsupported(f"{self.verb} INTO {table.kind}")
         for change in self.changes:
             change.check(context, table)
-        if context.current("WAREHOUSE") is None:
-            raise errors.no_warehouse()
+        context.use_warehouse()
         used = {change.privilege for change in self.changes}
         columns = tuple(number(f"number of rows {word}") for each, word in _COUNTERS.items() if each in used)
         return ResultSet(columns, [(0,) * len(columns)])

@@ -121,6 +121,7 @@ def _check_python(context: Context, routine: CatalogObject) -> None:
         context.require_provided("ARTIFACT REPOSITORY", as_strings(repository))
     if context.current("WAREHOUSE") is None:
         raise errors.python_warehouse(routine.kind)
+    context.use_warehouse()
     if routine.kind == "PROCEDURE" and SNOWPARK not in map(package_name, packages):
         raise errors.unnumbered(f"PACKAGES of a Python procedure must include '{SNOWPARK}'.")
     resolve_packages(packages)

@@ -210,6 +210,10 @@ class SelectionOptions:
     owner: Annotated[
         list[str] | None, typer.Option(metavar="ROLE", help="Import only the objects that these roles own.")
     ] = None
+    exclude_database: Annotated[
+        list[str] | None,
+        typer.Option(metavar="PATTERN", help="Leave out these databases, their contents and the grants on them."),
+    ] = None
 
 
 @dataclass(frozen=True)

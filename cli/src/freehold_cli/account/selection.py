@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from freehold.api.access import WILDCARD, matches
 from freehold.base.text import suggest
+from freehold.snowflake.access.listed_grant import ListedGrant, database_of
 from freehold.snowflake.kinds.registry import KINDS
 
 _PART = re.compile(r'"((?:[^"]|"")++)"?|([^."\s]++)')
@@ -31,6 +32,7 @@ class Selection:
         roles: Each selects account roles and their access.
         kinds: Names of kinds. Empty means the default kinds.
         owners: Roles that own the objects.
+        excluded_databases: Each leaves out a database, its contents and the grants on them, even if they are selected.
     """
 
     databases: tuple[str, ...] = ()
@@ -38,6 +40,7 @@ class Selection:
     roles: tuple[str, ...] = ()
     kinds: frozenset[str] = frozenset()
     owners: tuple[str, ...] = ()
+    excluded_databases: tuple[str, ...] = ()
 
     @classmethod
     def parse(
@@ -48,6 +51,7 @@ class Selection:
         roles: Iterable[str] = (),
         kinds: Iterable[str] = (),
         owners: Iterable[str] = (),
+        excluded_databases: Iterable[str] = (),
         known_kinds: Collection[str] = (),
     ) -> Selection:
         """Parse option values, or raise InvalidSelection. As in SQL, a name without double quotes becomes uppercase.
@@ -62,6 +66,7 @@ class Selection:
             tuple(_split("--role", each)[0] for each in roles),
             frozenset(name for text in kinds for each in text.split(",") for name in _kinds(each, known_kinds)),
             tuple(_split("--owner", each)[0] for each in owners),
+            tuple(_split("--exclude-database", pattern)[0] for pattern in excluded_databases),
         )
 
     @property
@@ -75,16 +80,32 @@ class Selection:
 
     def has_database(self, name: str) -> bool:
         """Return True if a database itself is selected, and with it its database roles."""
-        return self.is_whole_account or _matches_any(self.databases, name)
+        return (self.is_whole_account or _matches_any(self.databases, name)) and not self.excludes_database(name)
+
+    def excludes_database(self, name: str) -> bool:
+        """Return True if a database is left out with its contents."""
+        return _matches_any(self.excluded_databases, name)
+
+    def excludes_contents(self, parts: tuple[str, ...]) -> bool:
+        """Return True for the name of an object in a database that is left out."""
+        return len(parts) > 1 and self.excludes_database(parts[0])
+
+    def excludes_grant(self, listed: ListedGrant) -> bool:
+        """Return True for a grant on or in a database that is left out, or to one of its roles."""
+        is_on_excluded = any(map(self.excludes_database, database_of(listed.grant)))
+        return is_on_excluded or self.excludes_contents(listed.grantee.parts)
 
     def has_schema(self, database: str, name: str) -> bool:
         """Return True if a schema is selected, and with it its objects."""
+        if self.excludes_database(database):
+            return False
         patterns = [schema for each, schema in self.schemas if matches(each, database)]
         return _matches_any(patterns, name) if patterns else self.has_database(database)
 
     def reaches_database(self, name: str) -> bool:
         """Return True if the database or something in it may be selected."""
-        return self.has_database(name) or _matches_any((each for each, _ in self.schemas), name)
+        has_schemas = _matches_any((database for database, _ in self.schemas), name)
+        return self.has_database(name) or (has_schemas and not self.excludes_database(name))
 
     def has_object(self, object_type: str, parts: tuple[str, ...]) -> bool:
         """Return True if an object is selected by its name. `object_type` is SQL keywords, such as `DATABASE ROLE`."""

@@ -10,6 +10,7 @@ from typer.core import TyperCommand
 from freehold.base.option_groups import with_option_groups
 from freehold_cli.options import (
     PROVIDER_CONFIG,
+    VERBOSE,
     AccessOptions,
     AccountOption,
     ClassOption,
@@ -67,6 +68,7 @@ def doctor(
     provider_config: Annotated[
         str | None, PROVIDER_CONFIG.option("No other one is used to log in to Snowflake.")
     ] = None,
+    verbose: Annotated[bool, VERBOSE.option("Also lists the results that are ok.")] = False,
     output: OutputOption = OutputFormat.TEXT,
     context: ContextOption = None,
 ) -> None:
@@ -76,7 +78,9 @@ def doctor(
     """
     from freehold_cli.doctor.command import check_installation
 
-    check_installation(namespace=release_namespace, provider_config=provider_config, output=output, context=context)
+    check_installation(
+        namespace=release_namespace, provider_config=provider_config, output=output, context=context, verbose=verbose
+    )
 
 
 @app.command()

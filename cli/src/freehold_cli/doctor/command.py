@@ -28,15 +28,16 @@ DoctorReport = Mapping[str, Sequence[Finding]]
 """Findings by check name."""
 
 _STYLES = {
-    FindingStatus.OK: "green",
-    FindingStatus.WARNING: "yellow",
     FindingStatus.ERROR: "bold red",
+    FindingStatus.WARNING: "yellow",
     FindingStatus.UNKNOWN: "magenta",
+    FindingStatus.OK: "green",
 }
+"""The style of each status, in the order of the output."""
 
 
 def check_installation(
-    *, namespace: str | None, provider_config: str | None, output: OutputFormat, context: str | None
+    *, namespace: str | None, provider_config: str | None, output: OutputFormat, context: str | None, verbose: bool
 ) -> None:
     """Run all checks, print the findings and exit."""
     provider = with_namespace(provider_config, context)
@@ -67,7 +68,7 @@ def check_installation(
     if output is OutputFormat.JSON:
         console.print_json({"healthy": not counts[FindingStatus.ERROR], **_report_to_json(installation, report)})
     else:
-        _print_report(installation, report, counts)
+        print_report(installation, report, verbose=verbose)
     raise typer.Exit(console.EXIT_FAILURE if counts[FindingStatus.ERROR] else 0)
 
 
@@ -115,23 +116,31 @@ def _report_to_json(installation: Installation, report: DoctorReport) -> Mapping
     }
 
 
-def _print_report(installation: Installation, report: DoctorReport, counts: Mapping[FindingStatus, int]) -> None:
+def print_report(installation: Installation, report: DoctorReport, *, verbose: bool) -> None:
+    """Print the problems, the worst first, and then the names of the checks without one. `verbose` lists all."""
+    console.out.print(Text(f"Freehold {installation.version} in namespace {installation.namespace}\n", "bold"))
+    rows = [(check, finding) for check, findings in report.items() for finding in findings]
+    rows.sort(key=lambda row: list(_STYLES).index(row[1].status))
+    problems = [(check, finding) for check, finding in rows if finding.status is not FindingStatus.OK]
+    if shown := rows if verbose else problems:
+        console.out.print(_build_table(shown), soft_wrap=False)
+        console.out.line()
+    failed = {check for check, _ in problems}
+    if passed := [check for check, findings in report.items() if findings and check not in failed]:
+        console.out.print(Text.assemble(("✔ ", _STYLES[FindingStatus.OK]), ", ".join(passed)))
+    counts = Counter(finding.status for _, finding in problems)
+    totals = [Text(f"{status}: {count}", _STYLES[status]) for status, count in counts.items()]
+    console.out.print(Text(", ").join(totals) if totals else Text("All checks passed.", _STYLES[FindingStatus.OK]))
+
+
+def _build_table(rows: Sequence[tuple[str, Finding]]) -> Table:
     table = Table.grid(padding=(0, 2))
     table.add_column(style="bold", no_wrap=True)
     table.add_column(no_wrap=True)
     table.add_column(overflow="fold")
-    for check, findings in report.items():
-        for index, each in enumerate(findings):
-            table.add_row(
-                "" if index else check,
-                Text(each.status, _STYLES[each.status]),
-                Text(console.escape_unprintable(each.message)),
-            )
-            if each.remedy:
-                table.add_row("", "", Text(f"→ {console.escape_unprintable(each.remedy)}", "cyan"))
-    console.out.print(Text(f"Freehold {installation.version} in namespace {installation.namespace}\n", "bold"))
-    console.out.print(table, soft_wrap=False)
-    console.out.line()
-    console.out.print(
-        Text(", ").join(Text(f"{each}: {counts[each]}", _STYLES[each]) for each in FindingStatus if counts[each])
-    )
+    for check, finding in rows:
+        status = Text(finding.status, _STYLES[finding.status])
+        table.add_row(check, status, Text(console.escape_unprintable(finding.message)))
+        if finding.remedy:
+            table.add_row("", "", Text(f"→ {console.escape_unprintable(finding.remedy)}", "cyan"))
+    return table

@@ -59,6 +59,7 @@ def _parse_selection(selected: SelectionOptions) -> Selection:
             roles=selected.role or (),
             kinds=selected.kind or (),
             owners=selected.owner or (),
+            excluded_databases=selected.exclude_database or (),
             known_kinds=KINDS,
         )
     except InvalidSelection as error:

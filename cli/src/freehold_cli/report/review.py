@@ -12,6 +12,7 @@ from freehold.snowflake.access.graph import AccessGraph, Privilege
 from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
+from freehold_cli.account.provided_grants import is_provided_grant
 from freehold_cli.importing.access.read import why_left_alone
 from freehold_cli.report.snapshot import Securable, Snapshot, User, UserDetails
 
@@ -206,13 +207,15 @@ def _custom_roles(snapshot: Snapshot) -> list[Securable]:
 
 def _public(snapshot: Snapshot) -> Finding:
     objects, rows = _index_objects(snapshot), Rows()
-    for listed, privileges in _by_securable(each for each in snapshot.graph.grants_to(PUBLIC) if not each.built_in):
+    grants = snapshot.graph.grants_to(PUBLIC)
+    by_choice = (listed for listed in grants if not (listed.built_in or is_provided_grant(listed)))
+    for listed, privileges in _by_securable(by_choice):
         name = listed.granted_role or objects.get(listed.grant.object, listed.object_name)
         rows.append((privileges, listed.object_type, name))
     return Finding(
         "public-grants",
         "Grants to PUBLIC",
-        "Every user and role has these privileges and roles. The built-in grants of Snowflake are left out.",
+        "Every user and role has these privileges and roles. The grants that Snowflake makes are left out.",
         ("Privileges", "On", "Name"),
         rows,
     )

@@ -14,7 +14,8 @@ from freehold.postgres.api.common import CLUSTERS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.doctor import admission, cnpg, resources, sharding
-from freehold_cli.doctor.findings import FindingStatus
+from freehold_cli.doctor.command import print_report
+from freehold_cli.doctor.findings import Finding, FindingStatus
 from freehold_cli.doctor.installation import DEPLOYMENTS, VERSION_LABEL, Installation
 from freehold_devstack.pki import LocalCA
 from tests.harness.fakes.memory_kube import MemoryKube
@@ -158,3 +159,30 @@ async def test_deleted_provider_config_or_secret_is_an_error(
     findings = [each async for each in resources.check_providers(installation)]
     assert {each.status for each in findings} == {FindingStatus.ERROR}
     assert expected in findings[0].message
+
+
+HEALTHY = {"crds": [Finding(FindingStatus.OK, "served")], "rbac": [Finding(FindingStatus.OK, "allowed")], "cnpg": []}
+BROKEN = {
+    **HEALTHY,
+    "leases": [Finding(FindingStatus.OK, "renewed"), Finding(FindingStatus.WARNING, "late")],
+    "claims": [Finding(FindingStatus.ERROR, "lost", "restore")],
+}
+PROBLEMS = ["claims error lost", "→ restore", "leases warning late"]
+SUMMARY = ["✔ crds, rbac", "error: 1, warning: 1"]
+
+
+@pytest.mark.parametrize(
+    ("report", "verbose", "expected"),
+    [
+        (HEALTHY, False, ["✔ crds, rbac", "All checks passed."]),
+        (BROKEN, False, [*PROBLEMS, *SUMMARY]),
+        (BROKEN, True, [*PROBLEMS, "crds ok served", "rbac ok allowed", "leases ok renewed", *SUMMARY]),
+    ],
+)
+def test_problems_come_first_and_passed_checks_share_a_line(
+    report: dict[str, list[Finding]], verbose: bool, expected: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
+    installation = Installation(MemoryKube(), "freehold-system", "freehold", {"account": Object({"metadata": {}})})
+    print_report(installation, report, verbose=verbose)
+    _title, *lines = (" ".join(line.split()) for line in capsys.readouterr().out.splitlines() if line)
+    assert lines == expected

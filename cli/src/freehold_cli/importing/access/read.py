@@ -7,16 +7,16 @@ from collections.abc import Collection, Iterable, Mapping
 
 from freehold.claims.model import Claim
 from freehold.snowflake.access.coverage import Coverage
-from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal
+from freehold.snowflake.access.listed_grant import ListedGrant, Principal, database_of
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
-from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES, PRIVILEGED_ROLES
 from freehold_cli.account.gaps import Gap
 from freehold_cli.account.grant_listings import GrantReader
 from freehold_cli.account.grants import AccountGrants
 from freehold_cli.account.inventory import Inventory, Objects, is_system_database
+from freehold_cli.account.provided_grants import is_provided_grant
 from freehold_cli.account.reader import TAG, AccountReader, Progress
 from freehold_cli.account.selection import Selection
 from freehold_cli.importing.access.resources import (
@@ -41,9 +41,11 @@ def why_left_alone(listed: ListedGrant, excluded: Mapping[Principal, str], provi
         return "built-in grant"
     if listed.grant.privilege == OWNERSHIP and not listed.grant.future:
         return "ownership is not imported as a grant"
-    if listed.grantee.type == "APPLICATION" and _database_of(listed.grant) == listed.grantee.parts:
+    if listed.grantee.type == "APPLICATION" and database_of(listed.grant) == listed.grantee.parts:
         return "grant inside an application"
-    if _is_on_system_object(listed):
+    if is_provided_grant(listed):
+        return "granted by Snowflake"
+    if _is_on_system_object(listed.grant):
         return "grant on a system object"
     if listed.granted_role and listed.grantee.type == "USER" and listed.grantor in provisioners:
         return "role granted by SCIM"
@@ -53,19 +55,10 @@ def why_left_alone(listed: ListedGrant, excluded: Mapping[Principal, str], provi
     return excluded.get(listed.grantee, "")
 
 
-def _database_of(grant: Grant) -> tuple[str, ...]:
-    """Return the database or application that a grant is on or in, or ()."""
-    return grant.parts[:1] if grant.type in ("DATABASE", "APPLICATION") or grant.parts[1:] else ()
-
-
-def _is_on_system_object(listed: ListedGrant) -> bool:
-    """Return True for a privilege in a database that Snowflake provides, or that of PUBLIC on its compute resources."""
-    grant = listed.grant
-    if grant.type == "DATABASE" or grant.future or grant.parts[1:]:
-        is_by_choice = grant.is_membership or grant.privilege == IMPORTED_PRIVILEGES
-        return not is_by_choice and any(map(is_system_database, grant.parts[:1]))
-    is_public_compute = listed.grantee == PUBLIC and grant.type in ("WAREHOUSE", "COMPUTE POOL")
-    return is_public_compute and kind_of(grant.type).imports.is_system({"name": grant.parts[0]})
+def _is_on_system_object(grant: Grant) -> bool:
+    """Return True for a privilege in a database that Snowflake provides."""
+    is_by_choice = grant.is_membership or grant.privilege == IMPORTED_PRIVILEGES
+    return not is_by_choice and grant.type != "APPLICATION" and any(map(is_system_database, database_of(grant)))
 
 
 async def read_access(
@@ -99,6 +92,7 @@ async def read_access(
             hidden.append(
                 Gap("objects without a privilege for the role, so grants are listed one by one; grant RESOLVE ALL")
             )
+    grants = [listed for listed in grants if not selection.excludes_grant(listed)]
     administrators = {each for each in grants if _is_administrator(each, selection)}
     grants = [each for each in grants if each not in administrators]
     result = _convert(

@@ -101,6 +101,7 @@ class BindingImporter:
         for listed, kinds in kinds_by_listing().items():
             if kinds[0].object_type == search.requires and not (required := [*await scope.inventory.objects(listed)]):
                 return []
+        required = [found for found in required if not scope.selection.excludes_contents(found.parts)]
         schemas = sorted({each.parts[:-1] for each in required})
         if search.requires in search.types:
             # A policy can be attached to selected objects from any schema.

@@ -152,10 +152,10 @@ def is_relation(kind: Kind) -> bool:
 
 
 def is_system_object(kind: Kind, listed: ListedObject) -> bool:
-    """Return True for an object that Snowflake itself creates."""
-    return kind.imports.is_system(listed.row) or (
-        kind.object_type == "DATABASE" and is_system_database(listed.parts[0])
-    )
+    """Return True for an object that Snowflake itself creates, such as the personal database of a user."""
+    if kind.object_type == "DATABASE":
+        return is_system_database(listed.parts[0]) or listed.row.get("kind") == "PERSONAL DATABASE"
+    return kind.imports.is_system(listed.row)
 
 
 def describe(object_type: str, name: Name) -> str:

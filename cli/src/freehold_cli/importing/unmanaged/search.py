@@ -80,6 +80,8 @@ async def _unmanaged_grants(scope: ImportScope, account: AccountGrants) -> list[
 
 def _is_selected(listed: ListedGrant, selection: Selection, grantees: set[Principal]) -> bool:
     """Return True for a grant to or of a selected role, or on something in a selected database or schema."""
+    if selection.excludes_grant(listed):
+        return False
     if listed.grantee in grantees or listed.granted_role in grantees:
         return True
     grant, containers = listed.grant, replace(selection, roles=())

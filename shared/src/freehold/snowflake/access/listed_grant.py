@@ -131,6 +131,12 @@ class ListedGrant(NamedTuple):
         return f"{granted} TO {self.grantee}"
 
 
+def database_of(grant: Grant) -> tuple[str, ...]:
+    """Return the database or application that a grant is on or in, or ()."""
+    is_on_database = grant.type in ("DATABASE", "APPLICATION")
+    return grant.parts[:1] if is_on_database or grant.future or grant.parts[1:] else ()
+
+
 def parse_grant_to(grantee: Principal, row: Row) -> ListedGrant:
     """Parse a row of SHOW GRANTS TO or of SHOW FUTURE GRANTS."""
     shown_type = normalize_type(row.get("grant_on") or row.get("granted_on"))

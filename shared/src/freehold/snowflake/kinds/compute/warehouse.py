@@ -427,6 +427,10 @@ def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[st
     return dict.fromkeys(omitted)
 
 
+def _is_system(row: Row) -> bool:
+    return str(row["name"]).startswith("SYSTEM$") or row["name"] == "SNOWFLAKE_LEARNING_WH"
+
+
 def _monitor_name(warehouse: Row) -> object:
     return Identifier(absent="null").read(warehouse.get("resource_monitor"))
 
@@ -506,7 +510,7 @@ WAREHOUSE = ObjectKind(
     adoption=Adoption(check=_adoption_blocker),
     rules=RULES,
     warnings=_warnings,
-    imports=ImportOptions(adjust=_imported, is_system=lambda row: str(row["name"]).startswith("SYSTEM$")),
+    imports=ImportOptions(adjust=_imported, is_system=_is_system),
     # The warehouse must suspend itself, even after a run was killed.
     verify=VerifyOptions(overrides={"warehouseSize": "XSMALL", "autoSuspend": 60, "initiallySuspended": True}),
 )

@@ -57,5 +57,5 @@ ACCOUNT_ROLE = ObjectKind(
             "name",
         ),
     ),
-    imports=ImportOptions(is_system=lambda row: row["name"] in SYSTEM_ROLES),
+    imports=ImportOptions(is_system=lambda row: row["name"] in (*SYSTEM_ROLES, "SNOWFLAKE_LEARNING_ROLE")),
 )

@@ -59,7 +59,7 @@ def import_specs(estate: RoleSessions, out: Path, *arguments: str) -> dict[Key, 
 @pytest.mark.parametrize("edition", EDITIONS)
 def test_import_is_adopted_without_a_write_or_a_warning(edition: Edition, tmp_path: Path) -> None:
     estate = installed(edition)
-    specs = import_specs(estate, tmp_path)
+    specs = import_specs(estate, tmp_path, "--kind=all")
     assert {"ExternalStage", "SemanticView", "RoleAccess"} <= {key.kind for key in specs}
     assert "SNOWFLAKE.USAGE_VIEWER" in str(specs)
     assert [name for name in NOT_IMPORTED if name in str(specs)] == []

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
+from freehold.base.identifiers import printed_forms, qualified_as_needed, unquote, with_arguments
 from freehold.base.identity import Name
 from freehold.base.text import pluralize
 from freehold.snowflake.grants.grant import (
@@ -231,8 +231,18 @@ def with_imported_privileges(grants: Iterable[ListedGrant], shared: Collection[s
         return listed._replace(built_in=True) if grant.parts[1:] and not grant.is_membership else listed
 
     def is_implied_role(listed: ListedGrant) -> bool:
-        return listed.grant.type == "DATABASE ROLE" and (listed.grantee, listed.grant.parts[:1]) in imported
+        # An application role with a grantor was granted by itself.
+        is_role = listed.grant.type == "DATABASE ROLE" or (bool(listed.grant.provided_role) and not listed.grantor)
+        return is_role and (listed.grantee, listed.grant.parts[:1]) in imported
 
+    def is_implied_row(listed: ListedGrant) -> bool:
+        """Return True for a row such as USAGE on the class SNOWFLAKE.ML.FORECAST, whose type no GRANT has."""
+        return not listed.recognized and listed.object_name.startswith(prefixes)
+
+    prefixes = tuple(f"{form}." for database in shared for form in printed_forms(database))
     corrected = [correct(each) if each.grant.parts and each.grant.parts[0] in shared else each for each in grants]
     imported = {(each.grantee, each.grant.parts) for each in corrected if each.grant.privilege == IMPORTED_PRIVILEGES}
-    return [each._replace(built_in=True) if is_implied_role(each) else each for each in corrected]
+    return [
+        listed._replace(built_in=True) if is_implied_role(listed) or is_implied_row(listed) else listed
+        for listed in corrected
+    ]

@@ -6,14 +6,13 @@ and the behavior changes 1933 and 2280 in the Snowflake documentation.
 
 from __future__ import annotations
 
-from freehold.snowflake.access.listed_grant import PUBLIC, SYSTEM_DATABASE, ListedGrant, Principal, database_of
+from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, PUBLIC, SYSTEM_DATABASE, ListedGrant, database_of
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold_cli.account.inventory import is_system_database
 
-_ACCOUNTADMIN = Principal.role(("ACCOUNTADMIN",))
 _PUBLIC_DATABASE_ROLES = (
     "COPILOT_USER",
     "CORE_VIEWER",
@@ -41,7 +40,7 @@ def is_provided_grant(listed: ListedGrant) -> bool:
     grant = listed.grant
     if grantee == PUBLIC:
         return grant in _PUBLIC_GRANTS or _is_provided_object(grant.type, grant.parts)
-    if grantee == _ACCOUNTADMIN:
+    if grantee == ACCOUNTADMIN:
         is_in_system_database = any(map(is_system_database, database_of(grant)))
         return grant.type == "ACCOUNT" or is_in_system_database or _is_provided_object(grant.type, grant.parts)
     if grantee.type == "USER":

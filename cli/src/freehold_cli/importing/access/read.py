@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 
 from freehold.claims.model import Claim
 from freehold.snowflake.access.coverage import Coverage
-from freehold.snowflake.access.listed_grant import ListedGrant, Principal, database_of
+from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, ListedGrant, Principal, database_of
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
@@ -49,7 +49,7 @@ def why_left_alone(listed: ListedGrant, excluded: Mapping[Principal, str], provi
         return "grant on a system object"
     if listed.granted_role and listed.grantee.type == "USER" and listed.grantor in provisioners:
         return "role granted by SCIM"
-    if (role := listed.granted_role) and role in excluded and listed.grantee == Principal.role(("ACCOUNTADMIN",)):
+    if (role := listed.granted_role) and role in excluded and listed.grantee == ACCOUNTADMIN:
         # The installation makes this grant.
         return excluded[role]
     return excluded.get(listed.grantee, "")
@@ -106,7 +106,7 @@ async def read_access(
         as_role_access=selection.has_kind(ROLE_ACCESS.name),
     )
     skipped = [Skipped(subject, reason, is_failure=True) for subject, reason in sorted(listing.failed.items())]
-    skipped += (Skipped(each, "users of a privileged role need --role") for each in sorted(map(str, administrators)))
+    skipped += (Skipped(each, "access of a privileged role needs --role") for each in sorted(map(str, administrators)))
     unselected = (each for each in result.resources if not selection.has_kind(each.kind))
     skipped += (Skipped(" ".join(each.name), f"needs --kind {each.kind}") for each in unselected)
     if not (selection.is_whole_account or selection.roles):
@@ -119,10 +119,12 @@ async def read_access(
 
 
 def _is_administrator(listed: ListedGrant, selection: Selection) -> bool:
-    """Return True for the grant of a role such as ACCOUNTADMIN to a user, unless that role is selected by name.
+    """Return True for a grant to ACCOUNTADMIN, or of such a role to a user, unless the role is selected by name.
 
-    Every account has one, and by default the installation denies it.
+    Every account has some, and by default the installation denies them.
     """
+    if listed.grantee == ACCOUNTADMIN:
+        return ACCOUNTADMIN.name not in selection.roles and not why_left_alone(listed, {}, ())
     role = listed.granted_role
     is_privileged = role is not None and role.type == "ROLE" and role.parts[0] in PRIVILEGED_ROLES
     return is_privileged and listed.grantee.type == "USER" and listed.grant.parts[0] not in selection.roles

@@ -26,6 +26,7 @@ from freehold_cli.importing.account.owners import CODE_OF_DATABASE_ROLE, is_admi
 from freehold_cli.importing.account.read import check_selection
 from freehold_cli.importing.account.roles import container_usage, on_account
 from freehold_cli.importing.account.scope import ImportScope
+from freehold_cli.options import DEFAULT_REPORT_ROLE
 
 _WAREHOUSE = "FREEHOLD"
 _RESOLVE_ALL = on_account("RESOLVE ALL")
@@ -87,6 +88,14 @@ async def plan_script(scope: ImportScope) -> Script:
             "`freehold role-script`, and select it with --login-role"
         )
         return Script(script.role, problems=[problem])
+    if script.statements and script.role.name == DEFAULT_REPORT_ROLE:
+        problem = (
+            f"role {script.role.name} must stay read-only, and an import needs the roles that own the objects; use "
+            "Freehold's role or an administrator's with --login-role"
+        )
+        return Script(script.role, problems=[problem])
+    if script.statements and scope.provider_role is None:
+        script.notes.append("Run this only if that is Freehold's own role. The role of a pipeline must stay read-only.")
     if unread := sorted(each.name for each in scope.roles.listings.incomplete if each.is_role):
         script.problems.append(
             f"the grants of {format_names(unread)} cannot all be read; check what each role in the script inherits"

@@ -51,6 +51,7 @@ class Principal(Grantee):
 
 
 PUBLIC = Principal.role(("PUBLIC",))
+ACCOUNTADMIN = Principal.role(("ACCOUNTADMIN",))
 
 
 class ListedGrant(NamedTuple):

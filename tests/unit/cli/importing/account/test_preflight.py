@@ -219,6 +219,14 @@ def test_system_role_gets_no_privileges(estate: RoleSessions) -> None:
     assert (result.exit_code, result.stdout) == (1, "")
 
 
+def test_role_for_reports_gets_no_privileges(estate: RoleSessions) -> None:
+    run_sql(estate, "CREATE ROLE FREEHOLD_REPORT; GRANT RESOLVE ALL ON ACCOUNT TO ROLE FREEHOLD_REPORT")
+    estate.role = "FREEHOLD_REPORT"
+    result = run_cli(estate, "import", "--preflight", "--kind=RoleAccess", has_cluster=False)
+    assert (result.exit_code, result.stdout) == (1, "")
+    assert "must stay read-only" in result.stderr
+
+
 def test_name_cannot_end_a_comment(estate: RoleSessions) -> None:
     estate.sql('CREATE WAREHOUSE "W\nDROP USER U; --"', "SYSADMIN")
     assert prepare(estate, "--kind=Warehouse") == ['GRANT ROLE "SYSADMIN" TO ROLE "R"']

@@ -105,13 +105,14 @@ class RoleSearch:
         """List the role's privileges and members, if `spec.undeclared` has one of the actions for them.
 
         Freehold's own users and roles do not count as members, because revoking the role could lock it out.
+        Neither does ACCOUNTADMIN, which gains nothing from a role, and which by default no resource may name.
         """
         spec = self.spec
         login = self.login
         protected = self.deps.protected_logins(self.managed, login.account.key)
         users = {login.user} | {user for user, _role in protected}
         freehold_grantees = {Grantee("USER", (user,)) for user in users}
-        freehold_grantees |= {Grantee("ROLE", (role,)) for role in (login.role, spec.use_role) if role}
+        freehold_grantees |= {Grantee("ROLE", (role,)) for role in (login.role, spec.use_role, "ACCOUNTADMIN") if role}
         return await self._planner.reader.read_role(self.role, spec, actions, freehold_grantees)
 
     def fingerprint(self, listed: RoleGrants) -> str:

@@ -57,6 +57,8 @@ from freehold_controllers.snowflake.slices import Work
 
 _ADOPTION_PERIOD = timedelta(minutes=10)
 """Time after the adoption of a role in which the resources that declare its grants may not have been applied yet."""
+_FIRST_RECHECK = timedelta(seconds=10)
+"""Delay after which a newly adopted role is searched for undeclared grants again. It then doubles."""
 
 
 class RoleHandler(ObjectHandler):
@@ -160,16 +162,20 @@ class _ObservedRole:
         """Set or clear the UndeclaredGrants condition. Just after an adoption it is expected, and causes no Event."""
         note = format_note(undeclared, await self.search.name_filter(), revokes.next_time)
         reason = Reason.LISTING_INCOMPLETE if undeclared.problem else Reason.NOT_DECLARED
-        is_expected = self._is_newly_adopted() and not (undeclared.problem or revokes.next_time)
+        age = self._time_since_adoption()
+        is_expected = age is not None and not (undeclared.problem or revokes.next_time)
         self.ctx.writer.report_undeclared_grants(reason, note, suppress_event=is_expected)
+        if age is not None and undeclared.steps:
+            # An import applies a role before its RoleAccess. The condition would stay until the next resync.
+            self.ctx.timers.append(max(age, _FIRST_RECHECK))
 
-    def _is_newly_adopted(self) -> bool:
-        """Return True if the role was adopted so recently that the resources for its grants may still follow."""
+    def _time_since_adoption(self) -> timedelta | None:
+        """Return None unless the role was adopted so recently that the resources for its grants may still follow."""
         for handle in self.claimed.handles:
             proof = handle.spec.ownership
             if proof and proof.origin == "adopted" and self.ctx.deps.now < proof.time + _ADOPTION_PERIOD:
-                return True
-        return False
+                return self.ctx.deps.now - proof.time
+        return None
 
     async def converge(self, handle: ClaimHandle, undeclared: Undeclared) -> Undeclared:
         """Revoke the undeclared grants that are due. Report, schedule and return those that are left.

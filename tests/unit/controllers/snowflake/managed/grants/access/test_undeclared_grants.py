@@ -10,6 +10,8 @@ from freehold.api.annotations import FORCE_DESTROY
 from freehold.kube.objects import Key
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold_cli.plan.output import PlanAction
+from freehold_controllers.runtime.worker import Result
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
 from tests.harness.permissions import ALLOW_EVERYTHING, limited
 from tests.reliability.model.resync.controller import started
@@ -315,6 +317,23 @@ async def test_membership_of_a_renamed_user_is_not_undeclared(rig: AccessEstate)
     async with started(rig) as controller:
         await controller.reconcile(key)
     assert count(rig, key) == 0
+
+
+async def test_accountadmin_is_not_an_undeclared_member(rig: AccessEstate) -> None:
+    rig.run("GRANT ROLE READER TO ROLE ACCOUNTADMIN")
+    assert count(rig, await adopt(rig)) == 0
+
+
+@pytest.mark.parametrize(("seconds", "delay"), [(0, 10), (60, 60), (600, None)])
+async def test_newly_adopted_role_is_soon_searched_again(rig: AccessEstate, seconds: int, delay: int | None) -> None:
+    rig.run("GRANT INSERT ON TABLE D.S.A TO ROLE READER")
+    key = rig.apply("AccountRole", "role", {"name": "READER", **ADOPT})
+    await rig.reconcile(key)
+    rig.advance(seconds=seconds)
+    async with started(rig) as controller:
+        result = await ManagedReconciler(controller.deps)(key)
+    assert isinstance(result, Result)
+    assert result.requeue_after == pytest.approx(delay, abs=2)
 
 
 async def test_new_role_is_not_listed(rig: AccessEstate) -> None:

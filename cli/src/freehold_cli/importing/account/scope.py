@@ -135,7 +135,9 @@ class ImportScope:
         databases = await self.inventory.databases()
         names = {each.parts for each in databases if self.selection.reaches_database(each.parts[0]) and _is_local(each)}
         names -= await self._replicas()
-        if len(names) > _MAX_DATABASE_LISTINGS or (names and self.selection.is_whole_account):
+        is_most = len(names) > _MAX_DATABASE_LISTINGS or (names and self.selection.is_whole_account)
+        # Without that column, the listing of the account would have one statement for each database, selected or not.
+        if is_most and listed.database_column:
             return [each for each in await self.inventory.objects(listed) if each.parts[:1] in names]
         return [each for name in sorted(names) for each in await self.inventory.objects(listed, name)]
 

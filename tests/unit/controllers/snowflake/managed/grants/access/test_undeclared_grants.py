@@ -324,7 +324,7 @@ async def test_accountadmin_is_not_an_undeclared_member(rig: AccessEstate) -> No
     assert count(rig, await adopt(rig)) == 0
 
 
-@pytest.mark.parametrize(("seconds", "delay"), [(0, 10), (60, 60), (600, None)])
+@pytest.mark.parametrize(("seconds", "delay"), [(0, 10), (60, 60), (610, None)])
 async def test_newly_adopted_role_is_soon_searched_again(rig: AccessEstate, seconds: int, delay: int | None) -> None:
     rig.run("GRANT INSERT ON TABLE D.S.A TO ROLE READER")
     key = rig.apply("AccountRole", "role", {"name": "READER", **ADOPT})
@@ -333,7 +333,7 @@ async def test_newly_adopted_role_is_soon_searched_again(rig: AccessEstate, seco
     async with started(rig) as controller:
         result = await ManagedReconciler(controller.deps)(key)
     assert isinstance(result, Result)
-    assert result.requeue_after == pytest.approx(delay, abs=2)
+    assert (result.timer and result.timer.total_seconds()) == pytest.approx(delay, abs=2)
 
 
 async def test_new_role_is_not_listed(rig: AccessEstate) -> None:

@@ -106,14 +106,11 @@ class Component(Model):
     extra_volume_mounts: tuple[KubernetesStruct, ...] = ()
     """Additional volume mounts of the container."""
     pod_security_context: KubernetesStruct = Field(
-        default={
-            "runAsNonRoot": True,
-            "runAsUser": 65532,
-            "runAsGroup": 65532,
-            "seccompProfile": {"type": "RuntimeDefault"},
-        }
+        default={"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
     )
-    """Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null."""
+    """Security context of the pods. It sets no user or group, because OpenShift assigns them. Elsewhere, the images run
+    as user 65532.
+    """
     security_context: KubernetesStruct = Field(
         default={"allowPrivilegeEscalation": False, "readOnlyRootFilesystem": True, "capabilities": {"drop": ["ALL"]}}
     )
@@ -125,6 +122,10 @@ class Component(Model):
 
 
 class Webhook(Component):
+    configuration_annotations: StringMap = Field(default={"admissions.enforcer/disabled": "true"})
+    """Annotations of the ValidatingWebhookConfiguration. The default stops AKS from rewriting its `namespaceSelector`,
+    which would conflict with each upgrade.
+    """
     autoscaling: CpuAutoscaling = CpuAutoscaling()
     """Autoscaling based on CPU usage."""
 
@@ -350,6 +351,13 @@ class NetworkPolicy(Model):
     """Additional egress rules for every component, for example to a proxy."""
 
 
+class FlowControl(Model):
+    enabled: bool = False
+    """Create a PriorityLevelConfiguration and two FlowSchemas, so that requests for claims and Leases do not queue
+    behind others on a busy API server. GKE can deny a FlowSchema that names a custom priority level.
+    """
+
+
 class Crds(Model):
     enabled: bool = True
     """Install and upgrade the CRDs with the freehold chart. Set to false if you install freehold-crds separately."""
@@ -487,6 +495,8 @@ class Values(KindSelection):
     """Objects for Prometheus and Grafana."""
     network_policy: NetworkPolicy = NetworkPolicy()
     """NetworkPolicies that allow only the ports that each component needs."""
+    flow_control: FlowControl = FlowControl()
+    """API Priority and Fairness for Freehold's own requests."""
     webhook: Webhook = Webhook(replicas=2, resources=resources("50m", "128Mi", "256Mi"))
     """The admission webhook, which checks ownership of an object at `kubectl apply`. Without it, conflicts are reported
     later in conditions.

@@ -1,6 +1,12 @@
 {{- if .Values.webhook.enabled }}
 {{- $fullname := include "freehold.fullname" . }}
 {{- $scope := dict "root" . "component" "webhook" }}
+{{- $annotations := .Values.webhook.configurationAnnotations | default dict | deepCopy }}
+{{- if and (eq .Values.certificates.mode "certManager") (not .Values.certificates.caBundle) }}
+{{- /* Injects the Certificate's ca.crt, which does not change when the serving certificate is renewed. */}}
+{{- $certificate := empty .Values.certificates.issuerRef.name | ternary "root" "webhook" }}
+{{- $_ := set $annotations "cert-manager.io/inject-ca-from" (printf "%s/%s-%s" .Release.Namespace $fullname $certificate) }}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -17,10 +23,9 @@ metadata:
   name: {{ $fullname }}
   labels:
     {{- include "freehold.labels" $scope | nindent 4 }}
-  {{- if and (eq .Values.certificates.mode "certManager") (not .Values.certificates.caBundle) }}
+  {{- with $annotations }}
   annotations:
-    # Injects the Certificate's ca.crt, which does not change when the serving certificate is renewed.
-    cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ $fullname }}-{{ empty .Values.certificates.issuerRef.name | ternary "root" "webhook" }}
+    {{- toYaml . | nindent 4 }}
   {{- end }}
 webhooks:
   {{- range $name := list "admission" "metadata" }}

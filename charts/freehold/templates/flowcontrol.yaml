@@ -7,6 +7,7 @@
   serviceAccount: {name: {{ $fullname }}-{{ $component }}, namespace: {{ $.Release.Namespace }}}
 {{- end }}
 {{- end }}
+{{- if .Values.flowControl.enabled }}
 # A separate priority level, so that the webhook's requests do not queue behind the requests that it is admitting.
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration
@@ -65,3 +66,4 @@ spec:
           namespaces: [{{ .Release.Namespace }}]
           # The Leases of other releases are listed across all namespaces.
           clusterScope: true
+{{- end }}

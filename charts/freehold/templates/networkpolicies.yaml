@@ -36,10 +36,11 @@ spec:
       {{- end }}
     {{- end }}
   egress:
-    # DNS, traces, the API server, and Snowflake or PostgreSQL.
+    # DNS, traces, the API server, and Snowflake or PostgreSQL. OpenShift's DNS pods listen on 5353.
     - ports:
         - {port: 53, protocol: UDP}
-        {{- range concat (list 53 4318) ($policy.apiServerPorts | default list) (get $reaches $component) | toStrings | uniq }}
+        - {port: 5353, protocol: UDP}
+        {{- range concat (list 53 5353 4318) ($policy.apiServerPorts | default list) (get $reaches $component) | toStrings | uniq }}
         - {port: {{ . }}, protocol: TCP}
         {{- end }}
     {{- with $policy.extraEgress }}

@@ -21,6 +21,12 @@ def containers(manifests: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
     return {container["name"]: container for template in templates for container in template["containers"]}
 
 
+def pod_specs(manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the spec of each Pod and of each pod template."""
+    templates = [manifest["spec"]["template"] for manifest in manifests if "template" in manifest.get("spec", {})]
+    return [pod["spec"] for pod in (*templates, *of_kind(manifests, "Pod"))]
+
+
 def standalone_manifests(name: str) -> list[dict[str, Any]]:
     """Load a manifest file for installations without Helm."""
     return list(yaml.safe_load_all((ROOT / "certs" / name).read_text()))

@@ -19,6 +19,8 @@ NAMESPACE = "freehold"
 REGISTRY = "image.registry=registry.example"
 """The only chart value without a default."""
 
+FLOW_CONTROL = "flowControl.enabled=true"
+
 ALL_KINDS = "fieldExports.enabled=true,sqlStatements.enabled=true,postgres.enabled=true,postgres.allNamespaces=true"
 """Chart values that enable the kinds that are disabled by default. PostgreSQL is enabled in every namespace."""
 
@@ -34,7 +36,8 @@ def install_without_pods(control_plane: ControlPlane, kinds: Collection[str] | N
     control_plane.api.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     disabled = KINDS.keys() - set(kinds or KINDS)
     selection = f"disabledKinds={{{','.join(disabled)}}}" if disabled else "crds.enabled=true"
-    for each in _render(control_plane, selection, "crds", "rbac", "policies", "flowcontrol", "certificates"):
+    values = f"{selection},{FLOW_CONTROL}"
+    for each in _render(control_plane, values, "crds", "rbac", "policies", "flowcontrol", "certificates"):
         if each["kind"] != "CustomResourceDefinition":
             control_plane.api.create(each)
         elif kinds is None or each["spec"]["names"]["kind"] in kinds:

@@ -56,6 +56,7 @@ networkPolicy:
   admissionFrom: [{ipBlock: {cidr: 10.0.0.0/28}}]
   metricsFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
   extraEgress: [{ports: [{port: 3128, protocol: TCP}]}]
+flowControl: {enabled: true}
 account: &controller
   enabled: true
   replicas: 3
@@ -94,6 +95,7 @@ postgres:
   namespaces: [default]
 webhook:
   <<: *controller
+  configurationAnnotations: {note: configuration}
   autoscaling: {<<: *autoscaling, cpu: 300m}
 emulator:
   enabled: true

@@ -160,7 +160,7 @@ def test_provided_certificate_is_mounted_and_its_ca_trusted(release: Release, tm
     manifests = release.manifests(*values, files=(f"certificates.caBundle={tmp_path / 'ca.crt'}",))
     [configuration] = (each for each in manifests if each["kind"] == "ValidatingWebhookConfiguration")
     assert base64.b64decode(configuration["webhooks"][0]["clientConfig"]["caBundle"]) == authority
-    assert "annotations" not in configuration["metadata"]
+    assert "cert-manager.io/inject-ca-from" not in configuration["metadata"]["annotations"]
     [deployment] = (
         each for each in manifests if (each["kind"], each["metadata"]["name"]) == ("Deployment", "freehold-webhook")
     )

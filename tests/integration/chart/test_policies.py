@@ -20,6 +20,7 @@ from freehold_cli.restore.cluster import FIELD_MANAGER
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.api import ApiClient, Manifest
 from tests.harness.processes.apiserver import denial_message
+from tests.harness.processes.chart import FLOW_CONTROL
 from tests.harness.processes.helm_release import CLAIMS, RBAC, READY_SECONDS, WITH_CRDS, Release, service_account
 
 ADMINISTRATOR = "alice"
@@ -517,6 +518,22 @@ def test_other_controllers_can_only_write_drops_and_initial_values_in_provider_s
     assert ("can write only status.recentDrops" in denial) == bool(other)
 
 
+@pytest.fixture(scope="module")
+def flow_control(release: Release) -> Iterator[None]:
+    """Add the objects of `flowControl.enabled` to the release."""
+    api = release.api()
+    added = [manifest for manifest in release.manifests(FLOW_CONTROL) if "flowcontrol" in manifest["apiVersion"]]
+    for manifest in added:
+        api.create(manifest)
+    paths = [api.path(manifest["apiVersion"], manifest["kind"], "", manifest["metadata"]["name"]) for manifest in added]
+    # The API server writes the status of a FlowSchema when it starts to use it.
+    release.kubectl("wait", "--for=condition=Dangling=False", "flowschema", "freehold-claims", "freehold-leases")
+    yield
+    for path in paths:
+        api.delete(path)
+
+
+@pytest.mark.usefixtures("flow_control")
 @pytest.mark.parametrize(
     ("user", "path", "schema"),
     [

@@ -14,7 +14,7 @@ import yaml
 from freehold_devstack.build.gomodule import MODULES_DIR, GoModule
 from release.generate.chart import walk
 from release.generate.chart_values import Values
-from tests.harness.chart.manifests import POSTGRES_ENABLED, containers, of_kind, standalone_manifests
+from tests.harness.chart.manifests import POSTGRES_ENABLED, containers, of_kind, pod_specs, standalone_manifests
 from tests.harness.paths import ROOT
 from tests.harness.processes.apiserver import denial_message
 from tests.harness.processes.chart import CHART, NAMESPACE, REGISTRY, parse_manifests
@@ -160,6 +160,7 @@ def test_network_policy_opens_only_required_ports(objects: Objects, component: s
     }
     assert {port["port"] for rule in policy["egress"] for port in rule["ports"]} == {
         53,
+        5353,
         4318,
         16443,
         3128,
@@ -193,7 +194,8 @@ def test_alerts_are_scoped_to_release_namespace_and_components(release: Release)
 
 def test_cert_manager_does_not_overwrite_provided_ca_bundle(objects: Objects) -> None:
     configuration = objects["ValidatingWebhookConfiguration", "freehold"]
-    assert "annotations" not in configuration["metadata"]
+    annotations = {"admissions.enforcer/disabled": "true", "note": "configuration"}
+    assert configuration["metadata"]["annotations"] == annotations
     assert configuration["webhooks"][0]["clientConfig"]["caBundle"]
 
 
@@ -211,13 +213,6 @@ def test_release_works_without_disruption_budgets_and_cert_manager(release: Rele
     manifests = release.manifests(*OTHER_VALUE_SETS["provided-certificate"])
     release.dry_run(manifests)
     assert not {each["kind"] for each in manifests} & {"Certificate", "PodDisruptionBudget"}
-
-
-def test_run_as_user_and_group_can_be_unset(release: Release) -> None:
-    unset = (f"account.podSecurityContext.{each}=null" for each in ("runAsUser", "runAsGroup"))
-    actual = {each["metadata"]["name"]: each for each in of_kind(release.manifests(*unset), "Deployment")}
-    pod = actual["freehold-account"]["spec"]["template"]["spec"]
-    assert pod["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}
 
 
 @pytest.mark.parametrize(
@@ -337,10 +332,19 @@ def test_api_server_accepts_standalone_manifests(default_release: Release) -> No
     )
 
 
-def test_pods_meet_restricted_security_standard(release: Release) -> None:
-    manifests = release.manifests("workloadIdentity.enabled=true", POSTGRES_ENABLED, "metrics.tls.enabled=true")
-    for deployment in of_kind(manifests, "Deployment"):
-        spec = deployment["spec"]["template"]["spec"] | {"serviceAccountName": "freehold-account"}
+@pytest.mark.parametrize(
+    ("values", "count"),
+    [("", 4), (f"workloadIdentity.enabled=true,{POSTGRES_ENABLED},metrics.tls.enabled=true,emulator.enabled=true", 7)],
+    ids=["default", "all-pods"],
+)
+def test_pods_meet_restricted_security_standard(release: Release, values: str, count: int) -> None:
+    """The pods include that of `helm test`, and the emulator's uninstall hook, which only a cluster renders."""
+    template = ("template", "freehold", str(CHART), f"--namespace={NAMESPACE}", "--dry-run=server")
+    rendered = release.control_plane.helm(*template, f"--set={REGISTRY},{WITHOUT_CRDS},{values}".rstrip(","))
+    specs = pod_specs(parse_manifests(rendered.stdout))
+    assert len(specs) == count
+    for spec in specs:
+        spec["serviceAccountName"] = "freehold-account"
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "pod", "namespace": NAMESPACE}, "spec": spec}
         create = partial(release.api().create, pod, dryRun="All")
         create()

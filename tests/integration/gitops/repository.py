@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -33,6 +33,7 @@ class Commit:
         suffix: Added to the names of some manifests, which renames them.
         retention: The table's dataRetentionTimeInDays.
         inserter: The grant resource that lists INSERT.
+        annotations: Annotations of all resources.
     """
 
     namespace: str
@@ -44,6 +45,7 @@ class Commit:
     suffix: str = ""
     retention: int = 1
     inserter: str = "write"
+    annotations: Mapping[str, str] = field(default_factory=dict)
 
     def write(self, folder: Path, *, replaces: bool) -> None:
         """Write the kustomization. `replaces` adds the annotation that lets Flux apply a manifest under a new name."""
@@ -52,7 +54,7 @@ class Commit:
         kustomization = {
             "namespace": self.namespace,
             "namePrefix": self.name_prefix,
-            "commonAnnotations": {REPLACES_ANNOTATION: "*"} if replaces else {},
+            "commonAnnotations": {**self.annotations, **({REPLACES_ANNOTATION: "*"} if replaces else {})},
             "resources": ["resources.yaml"],
             "components": ["freehold"],
         }

@@ -7,9 +7,12 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 import pytest
+import yaml
 
 from freehold_devstack.base.processes import wait_until
 from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.doc_examples import code_blocks
+from tests.harness.paths import DOCS
 from tests.harness.processes.chart import install_without_pods, select_kinds
 from tests.harness.processes.controllers import run_snowflake_domains
 from tests.harness.processes.emulator import EmulatorProcess
@@ -142,6 +145,19 @@ def test_moving_to_another_namespace_sends_nothing(team: Team, base: Commit) -> 
         target.annotate("Namespace", target.namespace, transfer_from=source.namespace)
         assert team.sync(replace(base, namespace=target.namespace)) == []
         source.patch("Namespace", source.namespace, metadata={"annotations": None})
+
+
+def test_moving_files_as_the_guide_says_sends_nothing(team: Team) -> None:
+    """The old Kustomization or Application syncs first, which would delete resources without the annotations."""
+    kustomization = yaml.safe_load(code_blocks(DOCS / "guides/gitops.md", "yaml")[-1])
+    annotated = replace(team.first, annotations=kustomization["commonAnnotations"])
+    since = team.home.emulator.sequence
+    team.sync(annotated)
+    team.tool.sync_empty_folder()
+    assert not team.tool.pruned
+    team.sync(annotated)
+    team.sync(team.first)
+    assert team.writes(since) == []
 
 
 def test_invalid_value_sends_nothing(team: Team) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import subprocess
 from abc import ABC, abstractmethod
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -47,6 +47,16 @@ class Tool(ABC):
             self._prune(self.pruned)
         self.inventory = declared
 
+    def sync_empty_folder(self) -> None:
+        """Prune the whole inventory, except the resources whose annotations forbid that."""
+        stored = {path: self._control_plane.api.get(path) or {} for path in self.inventory}
+        self.pruned = {path for path in stored if self._may_prune(stored[path]["metadata"].get("annotations", {}))}
+        self._prune(self.pruned)
+        self.inventory = set()
+
+    def _may_prune(self, annotations: Mapping[str, str]) -> bool:
+        return "Prune=false" not in annotations.get("argocd.argoproj.io/sync-options", "").split(",")
+
     @abstractmethod
     def _apply(self) -> subprocess.CompletedProcess[str]: ...
 
@@ -65,6 +75,9 @@ class Flux(Tool):
     """Flux's own apply engine: a server-side dry run of the whole commit, then the apply. Flux prunes afterwards."""
 
     applies_first = True
+
+    def _may_prune(self, annotations: Mapping[str, str]) -> bool:
+        return annotations.get("kustomize.toolkit.fluxcd.io/prune") != "disabled"
 
     def _apply(self) -> subprocess.CompletedProcess[str]:
         # `flux install` applies any kustomization with the library of kustomize-controller.

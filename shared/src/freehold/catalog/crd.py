@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Iterator, Mapping
 from inspect import cleandoc
 from typing import Any
@@ -88,7 +89,26 @@ def _build_spec_schema(resource: Resource) -> dict[str, Any]:
         policies = spec["properties"]["managementPolicies"]
         del policies["properties"][name]
         policies["default"].pop(name, None)
+    _describe_defaults_in_lists(spec, in_list=False)
     return spec
+
+
+def _describe_defaults_in_lists(node: dict[str, Any], *, in_list: bool) -> None:
+    """Move each default inside a list from the schema to the description. The model still applies it.
+
+    With server-side apply, Argo CD reports a resource as OutOfSync if the API server has added a field to an item of a
+    list (argoproj/argo-cd issue 11139). A CEL rule must therefore test such a field with `has()`.
+    """
+    if in_list and "default" in node:
+        default = node.pop("default")
+        text = default if isinstance(default, str) else json.dumps(default)
+        node["description"] += f" Defaults to {text}."
+    for child in node.get("properties", {}).values():
+        _describe_defaults_in_lists(child, in_list=in_list)
+    if "additionalProperties" in node:
+        _describe_defaults_in_lists(node["additionalProperties"], in_list=in_list)
+    if "items" in node:
+        _describe_defaults_in_lists(node["items"], in_list=True)
 
 
 def _derive_rules(model: type[Model], node_schema: dict[str, Any]) -> Iterator[Rule]:

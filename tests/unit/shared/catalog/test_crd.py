@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any
@@ -89,6 +90,30 @@ def test_claim_identity_is_immutable() -> None:
 def test_a_field_that_snowflake_rejects_does_not_exist(kind: str, has_field: bool) -> None:
     spec = _schema(KINDS[kind].resource)["properties"]["spec"]
     assert ("nullInputBehavior" in spec["properties"]) is has_field
+
+
+@resources
+def test_no_list_has_a_default_inside(resource: Resource) -> None:
+    """Argo CD would report the resource as OutOfSync."""
+    items = [node["items"] for node in _nodes(_schema(resource)) if "items" in node]
+    assert [node for item in items for node in _nodes(item) if "default" in node] == []
+
+
+@resources
+def test_rules_in_lists_test_optional_fields_before_they_read_them(resource: Resource) -> None:
+    """No default fills such a field, and a rule that reads a missing field fails with "no such key"."""
+    items = [node["items"] for node in _nodes(_schema(resource)) if "items" in node]
+    for node in (node for item in items for node in _nodes(item)):
+        optional = node.get("properties", {}).keys() - set(node.get("required", ()))
+        for validation in node.get("x-kubernetes-validations", ()):
+            read = set(re.findall(r"\bself\.(\w+)", validation["rule"]))
+            tested = set(re.findall(r"has\(self\.(\w+)\)", validation["rule"]))
+            assert read & optional <= tested, validation["rule"]
+
+
+def test_default_inside_a_list_is_described() -> None:
+    column = _schema(KINDS["Table"].resource)["properties"]["spec"]["properties"]["columns"]["items"]
+    assert column["properties"]["identity"]["properties"]["start"]["description"] == "First value. Defaults to 1."
 
 
 def test_each_warehouse_size_has_one_spelling() -> None:

@@ -214,12 +214,13 @@ class DatabaseDefinition(Model):
                 "allowConnections",
             ),
             Rule(
-                "!has(self.roRoleName) || self.readOnlyRole",
+                "!has(self.roRoleName) || has(self.readOnlyRole) && self.readOnlyRole",
                 "roRoleName requires readOnlyRole: true",
                 "roRoleName",
             ),
             Rule(
-                "!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole",
+                "!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) "
+                "|| has(self.readOnlyRole) && self.readOnlyRole",
                 "passwordConfig.externalROSecretRef requires readOnlyRole: true",
                 "passwordConfig",
             ),
@@ -235,15 +236,15 @@ class DatabaseDefinition(Model):
     database. Defaults to Retain.
     """
     adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
-    """Action when an unmanaged database or role with the same name exists: adopt takes it over, and fail-if-exists (the
-    default) reports an error. A cluster in another namespace must list the database or role in allowedAdoptions.
+    """Action when an unmanaged database or role with the same name exists: adopt takes it over, and fail-if-exists
+    reports an error. A cluster in another namespace must list the database or role in allowedAdoptions.
     """
     admin_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Name of the role that owns the database. Defaults to the database name followed by _admin."""
     rw_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Name of the read-write role for applications. Defaults to the database name followed by _rw."""
     read_only_role: bool = False
-    """Creates a read-only role. Defaults to false."""
+    """Creates a read-only role."""
     ro_role_name: Annotated[RoleName, Content.OWN_NAME] | None = None
     """Name of the read-only role. Defaults to the database name followed by _ro."""
     schemas: Annotated[list[Annotated[Identifier, Content.OWN_NAME]], Field(max_length=50)] | None = None
@@ -293,12 +294,12 @@ class DatabaseDefinition(Model):
     password_config: DatabasePasswordConfig | None = immutable()
     """User-provided passwords for the roles. By default passwords are generated."""
     sessions_on_rotation: Literal["Keep", "Terminate"] = "Keep"
-    """Action on a role's open sessions after its password Secret changes: Keep (the default) or Terminate.
+    """Action on a role's open sessions after its password Secret changes: Keep or Terminate.
     Terminate also refuses the role's logins for a few seconds. It does not end idle clients of a pooler in transaction
     mode. After a leak, also run `kubectl delete pooler CLUSTER-pooler-rw` (and `-ro`) in the cluster's namespace.
     """
     table_privileges: Literal["Enforce", "GrantOnce"] = "Enforce"
-    """Enforce (the default) restores the privileges of the read-write and read-only roles on all tables and sequences.
+    """Enforce restores the privileges of the read-write and read-only roles on all tables and sequences.
     GrantOnce grants them when a role first gets access to a schema, so that migrations can revoke them.
     """
     secrets: DatabaseSecrets | None = None

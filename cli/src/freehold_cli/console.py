@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import signal
+import textwrap
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from itertools import zip_longest
@@ -125,3 +126,12 @@ def print_heading(text: str) -> None:
 def escape_unprintable(text: str) -> str:
     """Escape unprintable characters. Object names can contain terminal control sequences."""
     return "".join(each if each.isprintable() else repr(each)[1:-1] for each in text)
+
+
+def sql_comment(title: str, items: Sequence[object]) -> list[str]:
+    """Return the lines of an SQL comment with a title and a list. There are none if the list is empty."""
+    lines = [f"-- {title}"] if items else []
+    for item in items:
+        text = escape_unprintable(str(item))
+        lines += textwrap.wrap(text, 120, initial_indent="-- * ", subsequent_indent="--   ", break_on_hyphens=False)
+    return lines

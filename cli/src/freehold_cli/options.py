@@ -358,6 +358,9 @@ class RoleScriptOptions:
         ),
     ] = AbsenceProof.RESOLVE_ALL
     kind: Annotated[list[str] | None, KIND.option("Defaults to all. Can be repeated.")] = None
+    files: Annotated[
+        list[Path] | None, FILENAME.option("The role gets only what they need. Subdirectories count. Can be repeated.")
+    ] = None
     database: Annotated[
         list[str] | None, DATABASE.option("The role may create schemas in it. Can be repeated.", parser=parse_name)
     ] = None

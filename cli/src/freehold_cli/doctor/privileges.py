@@ -1,13 +1,14 @@
-"""Doctor check for the account privileges of Snowflake roles."""
+"""Doctor check for the prerequisites of the resources, and for the account privileges of Snowflake roles."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
 from freehold.api.annotations import EMULATOR_LABEL
 from freehold.base.text import format_names
+from freehold.catalog.prerequisites import PRIVILEGED_ROLES_VALUE, Prerequisite, advise, find_prerequisites
 from freehold.catalog.provider_reference import provider_key
 from freehold.catalog.resolve import Provider, provider_reference
 from freehold.claims.model import CLAIM, ClaimSpec
@@ -18,13 +19,14 @@ from freehold.kube.objects import Object
 from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES, SnowflakeClient
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.planner import role_script
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.privileges import reaches_whole_account
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold.snowflake.sql.requirements import Requirement
 from freehold_cli.account.login.provider import USER_VARIABLE, LoginResolver
+from freehold_cli.account.prerequisites import without_provided
 from freehold_cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold_cli.doctor.installation import Installation
 from freehold_cli.doctor.tenant_roles import check_tenant_roles
@@ -64,11 +66,16 @@ async def check_privileges(installation: Installation, provider: str | None) -> 
             try:
                 verified = Provider.from_object(config)
                 settings = await logins.resolve(verified)
-                used = await _specs_by_role(installation, kinds, config, verified.role or "")
+                role = verified.role or ""
+                query = partial(snowflake.query, settings, tag=tag)
+                needed = await _find_in_question(installation, kinds, config)
+                used: dict[str, list[Prerequisite]] = {role: []}
+                for need in await without_provided(needed, query, role=role, warehouse=settings.warehouse):
+                    used.setdefault(need.use_role or role, []).append(need)
                 privileges = partial(snowflake.account_privileges, settings, tag)
                 async for finding in evaluate_roles(name, privileges, kinds, used, is_shared=is_shared):
                     yield finding
-                query, owned = partial(snowflake.query, settings, tag=tag), _owned_roles(claims, config)
+                owned = _owned_roles(claims, config)
                 async for finding in check_tenant_roles(query, sharings[name], list(sharings.values()), owned):
                     yield finding
             except (ConfigurationError, SnowflakeError) as error:
@@ -82,17 +89,17 @@ async def evaluate_roles(
     provider: str,
     privileges: Callable[[str], AsyncIterator[str]],
     kinds: Collection[Kind],
-    used: Mapping[str, Mapping[str, list[SnowflakeSpec]]],
+    used: Mapping[str, Sequence[Prerequisite]],
     *,
     is_shared: bool = False,
 ) -> Findings:
     """Run `evaluate_role` for each role in `used`. The first is the ProviderConfig's, which proves absence for all."""
     visibility = None
-    for role, specs in used.items():
+    for role, needed in used.items():
         held = {each async for each in privileges(role)}
         if visibility is None:
             visibility = set() if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held) else {"RESOLVE ALL"}
-        for finding in evaluate_role(provider, role, held | visibility, kinds, specs, is_shared=is_shared):
+        for finding in evaluate_role(provider, role, held | visibility, kinds, needed, is_shared=is_shared):
             yield finding
 
 
@@ -101,38 +108,23 @@ def evaluate_role(
     role: str,
     held: Collection[str],
     kinds: Collection[Kind],
-    used: Mapping[str, list[SnowflakeSpec]],
+    needed: Sequence[Prerequisite],
     *,
     is_shared: bool = False,
 ) -> Iterator[Finding]:
-    """Report the account privileges that a role is missing. `used` has the specs that use the role, by kind.
+    """Report the prerequisites in `needed`, except the privileges that the role holds.
 
     `is_shared` says that tenants may use the ProviderConfig. Its roles are then not expected to see all objects.
     """
     prefix = f"{provider}: role {role}"
-    missing_by_kind = {
-        kind.name: missing
-        for kind in kinds
-        if (missing := role_script.required_account_privileges(kind, used.get(kind.name, ())).difference(held))
-    }
-    for kind in sorted(missing_by_kind.keys() & used):
-        remedy = str(role_script.build_account_grant(sorted(missing_by_kind[kind]), role))
-        if is_shared and any(map(reaches_whole_account, missing_by_kind[kind])):
-            remedy = _NOT_FOR_TENANTS
+    missing = [need for need in needed if need.requirement is not Requirement.PRIVILEGE or need.name not in held]
+    for advice in advise(missing, role):
+        is_privilege = advice.requirement is Requirement.PRIVILEGE
+        is_too_much = reaches_whole_account(advice.name) or advice.requirement is Requirement.ACCOUNTADMIN
         yield Finding(
             FindingStatus.WARNING,
-            f"{prefix} lacks {format_names(sorted(missing_by_kind[kind]))} for {kind}",
-            remedy,
-        )
-    reserved = {kind.name: kind.system_role for kind in kinds if kind.system_role not in ("", role)}
-    for kind in sorted(reserved.keys() & used):
-        remedy = f"set spec.useRole to {reserved[kind]}, which the ProviderConfig must allow"
-        if is_shared:
-            remedy = _NOT_FOR_TENANTS
-        yield Finding(
-            FindingStatus.UNKNOWN,
-            f"{prefix} can create {kind} only if it inherits {reserved[kind]}",
-            remedy,
+            f"{prefix} {'lacks' if is_privilege else 'needs'} {advice.needed} for {advice.needed_by}",
+            _NOT_FOR_TENANTS if is_shared and is_too_much else advice.remedy,
         )
     if FULL_VISIBILITY_PRIVILEGES.isdisjoint(held):
         message = f"{prefix} cannot verify that an object does not exist, so deletions may be blocked with NotVisible"
@@ -140,10 +132,12 @@ def evaluate_role(
             yield Finding(FindingStatus.OK, f"{message}; RESOLVE ALL would let it list the objects of other teams")
         else:
             yield Finding(FindingStatus.WARNING, message, str(role_script.build_account_grant(["RESOLVE ALL"], role)))
-    unused = missing_by_kind.keys() - used
+    incomplete = {kind.name for kind in kinds if role_script.required_account_privileges(kind).difference(held)}
+    reserved = {kind.name for kind in kinds if kind.system_role not in ("", role)}
+    unused = incomplete - {need.resource.kind for need in missing}
     suffix = f"; missing for unused kinds: {format_names(sorted(unused))}" if unused else ""
     suffix += f"; a system role is required for {format_names(sorted(reserved))}" if reserved else ""
-    covered = len(kinds) - len(missing_by_kind.keys() | reserved)
+    covered = len(kinds) - len(incomplete | reserved)
     yield Finding(FindingStatus.OK, f"{prefix} has the account privileges for {covered} of {len(kinds)} kinds{suffix}")
 
 
@@ -154,15 +148,25 @@ def _owned_roles(claims: Iterable[Object], config: Object) -> set[str]:
     return {each.parts[0] for each in identities if (each.account, each.namespace_class) == role}
 
 
-async def _specs_by_role(
-    installation: Installation, kinds: Collection[Kind], config: Object, default_role: str
-) -> Mapping[str, Mapping[str, list[SnowflakeSpec]]]:
-    by_role: dict[str, dict[str, list[SnowflakeSpec]]] = {default_role: {}}
+async def _find_in_question(installation: Installation, kinds: Collection[Kind], config: Object) -> list[Prerequisite]:
+    """Return the prerequisites of a ProviderConfig's resources, without the chart values that are set.
+
+    Of a resource that is in sync, only the privileges count, which it needs again to correct drift. A warehouse to
+    which an administrator has assigned the monitor in its spec needs no ACCOUNTADMIN.
+    """
+    declared = {}
+    own = []
     get_once = live_getter(ScratchApi(installation.kube))
     for kind in kinds:
-        for each in await installation.list_resources(kind.resource.path):
-            spec = each.parsed(kind.spec)
-            reference = await provider_reference(each.namespace, spec, get_once)
-            if provider_key(each.namespace, reference) == (config.namespace, config.name):
-                by_role.setdefault(spec.use_role or default_role, {}).setdefault(kind.name, []).append(spec)
-    return by_role
+        for resource in await installation.list_resources(kind.resource.path):
+            declared[resource.key] = resource
+            reference = await provider_reference(resource.namespace, resource.parsed(kind.spec), get_once)
+            if provider_key(resource.namespace, reference) == (config.namespace, config.name):
+                own.append(resource)
+    allowed = {(PRIVILEGED_ROLES_VALUE, role) for role in installation.flag_values("allowed-privileged-roles")}
+    return [
+        need
+        for need in find_prerequisites(own, declared)
+        if (need.name, need.value) not in allowed
+        and (need.requirement is Requirement.PRIVILEGE or not is_current(declared[need.resource], "Synced"))
+    ]

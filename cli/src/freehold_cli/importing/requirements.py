@@ -8,9 +8,10 @@ from dataclasses import dataclass
 
 from freehold.base.identifiers import join_exact, split_exact
 from freehold.base.text import format_names
+from freehold.catalog.prerequisites import PRIVILEGED_ROLES_VALUE
 from freehold.snowflake.provider.allowed_objects import MAX_NAMES
 from freehold.snowflake.provider.config import ProviderConfigSpec
-from freehold.snowflake.tenancy.allowlists import Permissions
+from freehold.snowflake.tenancy.allowlists import Permissions, privileged_roles_in
 from freehold.snowflake.tenancy.request import AccessRequest
 from freehold.snowflake.tenancy.verbs import ObjectEntry
 
@@ -56,7 +57,8 @@ def requirements(requests: Sequence[AccessRequest]) -> Requirements:
         ProviderConfigSpec.model_construct(authentication_type="KeyPair"), ("platform", "default"), "tenant"
     )
     lists = _denied_entries(closed, requests)
-    installation = {rule: each for rule, each in lists.items() if rule == "allowedPrivilegedRoles"}
+    roles = sorted({role for request in requests for role in privileged_roles_in(request)})
+    installation: Lists = {PRIVILEGED_ROLES_VALUE: tuple(roles)} if roles else {}
     shared = {rule: each for rule, each in lists.items() if rule not in installation}
     return Requirements(installation, shared, requests)
 

@@ -29,7 +29,7 @@ from freehold_cli.manifests.loader import (
 from freehold_cli.manifests.locations import Manifest
 from freehold_cli.manifests.unread import find_changed_unread
 from freehold_cli.options import PlanFormat, PlanOptions
-from freehold_cli.plan.offline import plan_offline, print_script
+from freehold_cli.plan.offline import list_prerequisites, plan_offline, print_script
 from freehold_cli.plan.output import Plan, Risk, Unknown
 from freehold_cli.plan.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 from freehold_cli.plan.review.markdown import format_markdown
@@ -71,7 +71,8 @@ def plan_manifests(options: PlanOptions) -> None:
             console.warning(warning)
         _warn_of_skipped_kinds(files.manifests, offline=options.offline)
         if options.offline:
-            plan = Plan(plan_offline(files.manifests), unknowns=[_OFFLINE])
+            prerequisites = list_prerequisites(files.manifests)
+            plan = Plan(plan_offline(files.manifests), unknowns=[_OFFLINE], prerequisites=prerequisites)
         else:
             from freehold_cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no client.
 
@@ -202,6 +203,8 @@ def _print_plan(review: Review, output: PlanFormat, *, offline: bool) -> None:
         typer.echo(format_markdown(review))
     elif offline:
         print_script(review.plan.entries)
+        for line in console.sql_comment("Prerequisites:", review.plan.prerequisites):
+            console.out.print(line, style="dim", markup=False)
     else:
         print_text(review)
 

@@ -17,6 +17,7 @@ from freehold.api.messages import field_error
 from freehold.base.identifiers import InvalidName
 from freehold.base.text import suggest
 from freehold.catalog.creation_script import creation_script
+from freehold.catalog.prerequisites import Advice, advise, find_prerequisites
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.references import find_references
@@ -27,6 +28,7 @@ from freehold_cli.manifests.loader import (
     error_messages,
     manifest_key,
 )
+from freehold_cli.options import DEFAULT_ROLE
 from freehold_cli.plan.manifests import check_manifest, deny
 from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement
 
@@ -42,6 +44,12 @@ def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
     valid = {key: manifest for key, manifest in declared.items() if key not in rejected}
     creations = [_plan_creation(key, valid, declared) for key in valid if key.kind in KINDS]
     return [*denials, *creations]
+
+
+def list_prerequisites(manifests: Sequence[Mapping[str, Any]]) -> list[Advice]:
+    """Return all prerequisites of the manifests. The GRANTs name the role of the install guide."""
+    declared = {manifest_key(manifest): Object(dict(manifest)) for manifest in manifests}
+    return advise(find_prerequisites(declared.values(), declared), DEFAULT_ROLE)
 
 
 def _plan_creation(key: Key, valid: _Manifests, declared: Collection[Key]) -> PlanEntry:

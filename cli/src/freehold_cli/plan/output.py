@@ -12,6 +12,7 @@ import yaml
 
 from freehold.api.lockouts import Lockout
 from freehold.base.sql import MASK
+from freehold.catalog.prerequisites import Advice
 from freehold.kube.objects import Key
 from freehold.snowflake.model.steps import FieldDiff
 from freehold_cli.console import escape_unprintable
@@ -263,7 +264,8 @@ class RiskyChange:
 class Plan:
     """The result of `freehold plan`. `warnings` concern the whole plan.
 
-    `once_resumed` has the entries that the edited resources which are paused would have otherwise.
+    `once_resumed` has the entries that the edited resources which are paused would have otherwise. `prerequisites`
+    are those that are missing, or in an offline plan all.
     """
 
     entries: Sequence[PlanEntry]
@@ -271,6 +273,7 @@ class Plan:
     unknowns: Sequence[Unknown] = ()
     access: Sequence[AccessChange] = ()
     once_resumed: Sequence[PlanEntry] = ()
+    prerequisites: Sequence[Advice] = ()
 
     @property
     def judged_entries(self) -> Sequence[PlanEntry]:

@@ -39,6 +39,7 @@ from freehold_cli.plan.setup.dry_run import start_dry_run
 from freehold_cli.plan.setup.resources import load_claims, load_resources
 from freehold_cli.plan.setup.secrets import PlanSecrets
 from freehold_cli.plan.snowflake.planner import SnowflakePlanner
+from freehold_cli.plan.snowflake.prerequisites import find_missing
 from freehold_cli.plan.snowflake.selection import select_changed
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.base.context import Dependencies, provider_ref
@@ -121,7 +122,8 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
     for resource in deleted:
         if resource.kind not in KINDS:
             entries += _plan_custom_deletion(resource)
-    return Plan(entries, warnings, [*unknowns, *planner.unknowns, *access_unknowns], access)
+    missing = await find_missing(run, entries, {resource.key: resource for resource in declared})
+    return Plan(entries, warnings, [*unknowns, *planner.unknowns, *access_unknowns], access, prerequisites=missing)
 
 
 async def _select_manifests(api: PlanApi, request: PlanRequest, deleted: Collection[Key]) -> Manifests:

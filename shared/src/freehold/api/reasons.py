@@ -67,8 +67,8 @@ class Reason(StrEnum):
     """The response to a SQLStatement was lost, and it is not safe to send it again. Remedy: Check the query history,
     then set the annotation given in the message."""
     OBSERVE_ONLY = "ObserveOnly"
-    """The object of an observe-only resource is missing or not visible. Remedy: Create the object, or run the GRANT
-    given in the message."""
+    """The object of an observe-only resource is missing or not visible. Remedy: Create the object, or grant the role
+    a privilege on it."""
     RECONCILE_PAUSED = "ReconcilePaused"
     """`spec.paused` of the resource or of its ProviderConfig is true. Nothing is revoked or disabled meanwhile. Remedy:
     Run `freehold resume`, or set `spec.paused` to false."""
@@ -155,8 +155,8 @@ class Reason(StrEnum):
     """The object no longer exists. Remedy: UNDROP it if it held data. To create a new one, delete the resource and
     apply it again."""
     NOT_VISIBLE = "NotVisible"
-    """Freehold's role cannot see or read the object, which may still exist. Remedy: Run the GRANT given in the
-    message. To finish a deletion without it, set `freehold.dev/abandon-on-delete`."""
+    """Freehold's role cannot see or read the object, which may still exist. Remedy: Grant the role a privilege on
+    the object. To finish a deletion without one, set `freehold.dev/abandon-on-delete`."""
     UNUSABLE = "Unusable"
     """The object matches the spec but cannot be used, such as a stale stream. Remedy: Fix the cause, or recreate the
     object as the message describes."""
@@ -190,8 +190,8 @@ class Reason(StrEnum):
     """Snowflake refused to grant one of the privileges, or does not list it. The others are granted. Remedy: Grant
     Freehold's role ownership of the object or the grant option. For a future grant, use a managed access schema."""
     MISSING_PRIVILEGE = "MissingPrivilege"
-    """Freehold's role lacks a privilege that a statement needs. Remedy: Run the GRANT given in the message. The
-    statement is retried with backoff."""
+    """Freehold's role lacks a privilege that a statement needs. Remedy: Grant it to the role. `freehold doctor`
+    lists the missing privileges on the account. The statement is retried with backoff."""
     PRIVILEGE_NOT_SUPPORTED = "PrivilegeNotSupported"
     """`allPrivileges` includes privileges that the account does not support. The others are granted. Remedy: None.
     They are tried again every six hours, and when `freehold.dev/reconcile-now` changes."""

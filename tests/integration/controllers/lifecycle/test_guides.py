@@ -76,6 +76,7 @@ def run_blocks(tenant: Tenant, folder: Path, blocks: Sequence[tuple[str, str]]) 
     }
     substitutions = {
         "freehold-system:": "freehold:",
+        "kubectl create namespace platform": "",  # the tests of the multi-tenancy guide share this cluster
         "YOUR_ISSUER": TOKEN_ISSUER.url,
         "MYORG-MYACCOUNT": f"FREEHOLD-{EXISTING_ACCOUNT}"
         + "".join(f"\n  {key}: {json.dumps(local[key])}" for key in local),
@@ -98,7 +99,7 @@ def run_install_and_quick_start(tenant: Tenant, folder: Path) -> None:
     """Install from step 3 with workload identity, run the Quick start, and change to the key pair for the import."""
     emulator, since = tenant.emulator, tenant.emulator.sequence
     sql = partial(emulator.sql, account=EXISTING_ACCOUNT)
-    _cli, _images, _chart, *steps = fenced_blocks(DOCS / "install.md")
+    _cli, _images, _cert_manager, _chart, *steps = fenced_blocks(DOCS / "install.md")
     key_pair = next(index for index, (_, block) in enumerate(steps) if block.startswith("openssl"))
     run_blocks(tenant, folder, steps[:key_pair])
 

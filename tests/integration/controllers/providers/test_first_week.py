@@ -39,7 +39,7 @@ def set_up(team: Tenant, folder: Path) -> None:
     emulator = team.emulator
     (folder / "snow").write_text(SNOW)
     (folder / "snow").chmod(0o700)
-    block = code_blocks(GUIDE, "sh")[0].replace("sales", team.namespace)
+    block = code_blocks(GUIDE, "sh")[1].replace("sales", team.namespace)
     create, script, key, apply = block.replace("MYORG-MYACCOUNT", f"FREEHOLD-{TEAMS_ACCOUNT}").splitlines()
     printed = shell(team, folder, "\n".join(('PATH="$PWD:$PATH"; exec 2>&1', create, script, key, key)))
     assert all(each in printed for each in (script, key, apply))

@@ -11,6 +11,7 @@ from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.planner.role_script import required_account_privileges
+from freehold.snowflake.sql.requirements import needs_warehouse
 from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
 from freehold.snowflake.tenancy.request import runs_code
 from freehold_cli.account.gaps import Gap
@@ -20,7 +21,7 @@ from freehold_cli.importing.access.resources import GRANT_KINDS
 from freehold_cli.importing.account.bindings import BindingImporter, Lookup
 from freehold_cli.importing.account.details import Details
 from freehold_cli.importing.account.objects import ObjectImporter
-from freehold_cli.importing.account.owners import needs_warehouse, why_left_to_administrator
+from freehold_cli.importing.account.owners import why_left_to_administrator
 from freehold_cli.importing.account.roles import container_usage, on_account
 from freehold_cli.importing.account.scope import ImportScope, describe
 

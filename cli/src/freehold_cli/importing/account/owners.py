@@ -15,6 +15,7 @@ from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.planner.diff import required_detail_queries
 from freehold.snowflake.planner.role_script import required_account_privileges
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
+from freehold.snowflake.sql.requirements import needs_warehouse
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold.snowflake.tenancy.request import code_field
 from freehold_cli.account.inventory import is_system_database
@@ -38,11 +39,6 @@ class UseRole:
 
     name: str | None
     notes: tuple[str, ...] = ()
-
-
-def needs_warehouse(query: Sql) -> bool:
-    """Return True for a query of the Information Schema. SHOW and DESCRIBE run without a warehouse."""
-    return ".INFORMATION_SCHEMA." in query.text
 
 
 async def is_administrator(scope: ImportScope, role: Principal) -> bool:

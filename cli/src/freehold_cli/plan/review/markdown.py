@@ -15,7 +15,14 @@ from itertools import chain
 
 from freehold_cli.console import escape_unprintable
 from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement
-from freehold_cli.plan.review.sections import WIDTH, Section, list_section, risk_sections, unknown_section
+from freehold_cli.plan.review.sections import (
+    WIDTH,
+    Section,
+    list_section,
+    prerequisite_section,
+    risk_sections,
+    unknown_section,
+)
 from freehold_cli.plan.review.summary import Review
 
 MAX_COMMENT_SIZE = 65_000
@@ -70,6 +77,7 @@ def format_markdown(review: Review) -> str:
     opening = [
         *map(_text_section, risk_sections(review)),
         _Section("Denied", _denial_items(review.denied)),
+        _text_section(prerequisite_section(review)),
         _text_section(unknown_section(review)),
         _text_section(list_section("Warnings", "!", review.plan.warnings)),
     ]

@@ -68,6 +68,11 @@ def unknown_section(review: Review) -> Section:
     return list_section("Not known", "?", (each.message for each in review.unknowns))
 
 
+def prerequisite_section(review: Review) -> Section:
+    """Return the section on the prerequisites that are missing. It may be empty."""
+    return list_section("Prerequisites", "!", map(str, review.plan.prerequisites))
+
+
 def list_section(title: str, symbol: str, messages: Iterable[str]) -> Section:
     """Return a section with one item for each message."""
     return Section(title, [_wrap(f"{symbol} ", each, indent=4) for each in messages])

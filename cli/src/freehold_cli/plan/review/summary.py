@@ -189,6 +189,10 @@ class Review:
             "raisesCost": [each.to_json() for each in self.risky(Risk.RAISES_COST)],
             "unknown": [{"message": each.message, "mayHide": sorted(each.risks)} for each in self.unknowns],
             "lockouts": [_lockout_json(key, lockout) for key, lockout in self.lockouts],
+            "prerequisites": [
+                {"needed": advice.needed, "neededBy": advice.needed_by, "remedy": advice.remedy}
+                for advice in self.plan.prerequisites
+            ],
             "warnings": list(self.plan.warnings),
             "summary": self.headline,
             "resources": [{**each.to_json(), "destructive": self.is_destructive(each)} for each in self.plan.entries],

@@ -10,7 +10,7 @@ from rich.text import Text
 from freehold_cli import console
 from freehold_cli.console import escape_unprintable
 from freehold_cli.plan.output import PlanAction, PlanEntry, format_statement
-from freehold_cli.plan.review.sections import Section, risk_sections, unknown_section
+from freehold_cli.plan.review.sections import Section, prerequisite_section, risk_sections, unknown_section
 from freehold_cli.plan.review.summary import Review
 
 _ACTION_SYMBOLS = {
@@ -34,7 +34,7 @@ def print_text(review: Review) -> None:
         console.out.print("Denied", style="bold")
         lines += _print_entries(review, denied)
         console.out.print()
-    lines += _print_sections([unknown] if unknown.items else [])
+    lines += _print_sections(section for section in (prerequisite_section(review), unknown) if section.items)
     if lines and shown:
         console.out.print("Changes", style="bold")
     lines += _print_entries(review, shown)

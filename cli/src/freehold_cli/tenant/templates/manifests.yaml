@@ -1,5 +1,5 @@
 # Step 3: apply these manifests as the platform team. The team must not be able to change them.
-# The chart values platformNamespaces and secretNamespaces must list the namespace @platform.
+# The namespace @platform must be in the chart value platformNamespaces, and have the RoleBinding freehold-secrets.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -17,10 +17,12 @@ from freehold.base.identifiers import printed_forms, quote
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import PrivilegeHint, SnowflakeError, parse_privilege_hint
 from freehold.snowflake.grants.grant import CONTAINER_TYPES
+from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.sql.privileges import ownership_remedy
-from freehold.snowflake.sql.remedies import account_grant_remedy
+from freehold.snowflake.sql.remedies import account_grant_remedy, system_role_remedy
+from freehold.snowflake.sql.requirements import BY_ACCOUNTADMIN, field_requirements
 from freehold.snowflake.sql.securables import Scope
 
 _REFUSED_OBJECT = re.compile(r"to operate on (?P<noun>\w+) '(?P<name>.{0,1024}?)'")
@@ -85,7 +87,9 @@ async def permission_remedy(
     if hint is None and noun == "account" and statement.text.endswith(" RESUME"):
         return await _owner_remedy(observer)
     if noun == "account":
-        return await _account_remedy(observer, hint, error, needed, creating=verb == "CREATE")
+        return _reserved_field_remedy(kind, statement) or await _account_remedy(
+            observer, hint, error, needed, creating=verb == "CREATE"
+        )
     if remedy := await _object_remedy(observer, verb, hint, noun, name, touched):
         return remedy
     if noun.endswith("policy") and (policy := _POLICY_TYPE.search(statement.text)):
@@ -160,6 +164,16 @@ def _is_target(observer: Observer, noun: str, name: str) -> bool:
     if observer.target.binding is not None or name not in printed_forms(*observer.target.parts[-1:]):
         return False
     return noun not in {"database", "schema", *_USED_BY_NAME} or observer.kind.securable.lower().endswith(noun)
+
+
+def _reserved_field_remedy(kind: Kind, statement: Sql) -> Remedy:
+    """Return the advice for a statement that sets a field for which no GRANT is enough, or an empty string."""
+    requirements = field_requirements(kind.spec)
+    for field in kind.fields:
+        is_reserved = requirements.get(field.attribute) == BY_ACCOUNTADMIN
+        if is_reserved and re.search(rf" {field.property.sql or field.name.upper()} (=|TO )", statement.text):
+            return system_role_remedy(f"Only ACCOUNTADMIN can set spec.{field.name}.")
+    return ""
 
 
 async def _account_remedy(

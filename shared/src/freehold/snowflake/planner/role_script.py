@@ -6,7 +6,7 @@ explicit privileges on objects of other roles ("Access control privileges" in th
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from freehold.base import sql
@@ -67,14 +67,17 @@ def required_grants(
     databases: Sequence[str] = (),
     schemas: Sequence[tuple[str, str]] = (),
     warehouse: str | None = None,
+    only: Collection[str] | None = None,
 ) -> Iterator[ScriptGrant]:
     """Yield the grants that the role needs to manage the given kinds. All names are case-sensitive.
 
-    `databases` and `schemas` are containers that other roles own and in which the role creates objects.
+    `databases` and `schemas` are containers that other roles own and in which the role creates objects. `only` limits
+    the account privileges of the kinds, for example to those that some manifests need.
     """
     selected_kinds = tuple(kinds)
     for privilege, purpose in _privilege_purposes(selected_kinds).items():
-        yield ScriptGrant(build_account_grant((privilege,), role), purpose, reaches_whole_account(privilege))
+        if only is None or privilege in only:
+            yield ScriptGrant(build_account_grant((privilege,), role), purpose, reaches_whole_account(privilege))
     if absence is not AbsenceProof.NONE:
         privilege = absence.value.replace("-", " ").upper()
         yield ScriptGrant(build_account_grant((privilege,), role), "to confirm that an object no longer exists")
@@ -102,8 +105,7 @@ def render_script(
     """Yield the lines of the script. If `user` is given, the role is granted to that user."""
     role_name = sql.identifier(role)
     yield "-- Creates Freehold's role. Run as ACCOUNTADMIN, which some grants require. Safe to run again."
-    yield "-- Snowflake may refuse the privileges for features that your edition lacks. Omit them. Masking, row access"
-    yield "-- and session policies and materialized views need Enterprise, and failover groups Business Critical."
+    yield "-- Snowflake may refuse the privileges for features that your edition lacks. Omit them."
     yield from (f"-- {line}" for line in _TRADE_OFFS[absence])
     yield f"CREATE ROLE IF NOT EXISTS {role_name};"
     yield from map(str, statements)
@@ -123,13 +125,6 @@ def render_report_script(role: str, user: str | None = None) -> Iterator[str]:
     yield f"{build_account_grant(REPORT_PRIVILEGES, role)};"
     if user is not None:
         yield f"GRANT ROLE {role_name} TO USER {sql.identifier(user)};"
-
-
-def system_role_notes(kinds: Iterable[Kind]) -> Iterator[str]:
-    """Yield a comment line for each kind that no grant of the script is enough for."""
-    for kind in kinds:
-        if kind.system_role:
-            yield f"-- Not covered: {kind.name} requires the role {kind.system_role}. Set spec.useRole."
 
 
 def build_account_grant(privileges: Sequence[str], role: str) -> Sql:

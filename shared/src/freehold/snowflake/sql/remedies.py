@@ -13,6 +13,12 @@ from freehold.snowflake.sql.privileges import reaches_whole_account
 
 _ASK_PLATFORM_TEAM = "Ask the platform team to do this with its own ProviderConfig"
 
+ACCOUNTADMIN_REMEDY = (
+    "Freehold needs no ACCOUNTADMIN if an administrator does this in Snowflake, and you remove the resource or field "
+    "from the manifests. Freehold keeps a value that a spec never set. Otherwise grant ACCOUNTADMIN to the user of the "
+    "ProviderConfig, list it in the chart value allowedPrivilegedRoles, and set spec.useRole to it."
+)
+
 
 def account_grant_remedy(privileges: Sequence[str], grantee: str) -> Remedy:
     """Return the advice to grant privileges on the account."""
@@ -30,9 +36,9 @@ def or_account_grant(advice: str, privilege: str, grantee: str) -> Remedy:
 
 
 def system_role_remedy(requirement: str) -> Remedy:
-    """Return the advice to use the system role that the sentence `requirement` names."""
+    """Return the advice for a step that needs ACCOUNTADMIN, as the sentence `requirement` says."""
     return RemedyByReader(
-        f"{requirement} Set spec.useRole to that role, which the ProviderConfig must allow.",
+        f"{requirement} {ACCOUNTADMIN_REMEDY}",
         tenant=f"{requirement} {_ASK_PLATFORM_TEAM}.",
     )
 

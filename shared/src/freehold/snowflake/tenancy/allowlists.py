@@ -208,3 +208,11 @@ def allows_namespace(spec: ProviderConfigSpec, own: str, namespace: str, labels:
     selector = spec.allowed_namespace_selector
     listed = namespace == own or namespace in NameSet(spec.allowed_namespaces or ())
     return listed or (selector is not None and selector.selects(labels))
+
+
+def privileged_roles_in(request: AccessRequest) -> set[str]:
+    """Return the roles that the chart value `allowedPrivilegedRoles` must list for a request."""
+    # A ProviderConfig without allow-lists denies its own namespace nothing, so only the installation does.
+    spec = ProviderConfigSpec.model_construct(authentication_type="KeyPair")
+    permissions = Permissions(spec, (request.namespace, "default"), request.namespace)
+    return {str(denial.entry) for denial in permissions.denials(request)}

@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.planner.role_options import AbsenceProof
-from freehold.snowflake.planner.role_script import ScriptGrant, render_script, required_grants, system_role_notes
+from freehold.snowflake.planner.role_script import ScriptGrant, render_script, required_grants
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.engine import Engine
@@ -140,8 +140,8 @@ def test_invalid_options_exit_with_usage_error(options: list[str]) -> None:
 
 
 def test_kind_that_requires_a_system_role_is_named() -> None:
-    (note,) = system_role_notes([KINDS["AccountParameter"], KINDS["Warehouse"]])
-    assert "AccountParameter requires the role ACCOUNTADMIN" in note
+    script = RUNNER.invoke(app, ["role-script", "--kind=AccountParameter", "--kind=Warehouse"]).stdout
+    assert "-- * the role ACCOUNTADMIN for AccountParameter: " in script
 
 
 @pytest.mark.parametrize(

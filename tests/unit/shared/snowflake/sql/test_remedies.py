@@ -27,7 +27,7 @@ def refused_grant() -> Remedy:
             or_account_grant("Revert it", "RESOLVE ALL", '"R"'),
             'Revert it, or run GRANT RESOLVE ALL ON ACCOUNT TO ROLE "R"',
         ),
-        (system_role_remedy("It needs ACCOUNTADMIN."), "Set spec.useRole"),
+        (system_role_remedy("It needs ACCOUNTADMIN."), "set spec.useRole"),
         (SnowflakeError(HINT.format("CREATE INTEGRATION"), number=3001).remedy, "Run GRANT CREATE INTEGRATION"),
         (refused_grant(), "or run GRANT MANAGE GRANTS"),
     ],

@@ -20,6 +20,7 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.sql import datatypes, securables
+from freehold.snowflake.sql.requirements import ENTERPRISE_ABOVE_ONE
 
 LogLevel = Literal["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"]
 
@@ -38,7 +39,9 @@ default_collation = partial(
 class ContainerSpec(RenamableSpec, ObjectSpec):
     """Parameters of a database or schema. An unset parameter is inherited and not managed."""
 
-    data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION)
+    data_retention_time_in_days: Annotated[int | None, ENTERPRISE_ABOVE_ONE] = parameter(
+        "DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION
+    )
     """Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient objects."""
     max_data_extension_time_in_days: int | None = parameter(
         "MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90, risk=HARMLESS

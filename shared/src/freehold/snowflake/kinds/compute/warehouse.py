@@ -43,6 +43,7 @@ from freehold.snowflake.model.property import KEEP, IgnoredError, Reset, Target,
 from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec
 from freehold.snowflake.model.steps import FieldDiff
 from freehold.snowflake.model.suspension import Command, Suspension
+from freehold.snowflake.sql.requirements import BY_ACCOUNTADMIN, ENTERPRISE_ABOVE_ONE, IN_ENTERPRISE
 from freehold.snowflake.sql.securables import Scope
 
 ADAPTIVE = "ADAPTIVE"
@@ -285,9 +286,13 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
         "WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP, decides="cost", risk=SIZE_RISK
     )
     """Size of the warehouse. Removing the field keeps the current size."""
-    max_cluster_count: int | None = _cluster_count("MAX_CLUSTER_COUNT", show="max_cluster_count")
+    max_cluster_count: Annotated[int | None, ENTERPRISE_ABOVE_ONE] = _cluster_count(
+        "MAX_CLUSTER_COUNT", show="max_cluster_count"
+    )
     """Maximum number of clusters. Larger sizes allow fewer clusters. Requires Enterprise Edition."""
-    min_cluster_count: int | None = _cluster_count("MIN_CLUSTER_COUNT", show="min_cluster_count")
+    min_cluster_count: Annotated[int | None, ENTERPRISE_ABOVE_ONE] = _cluster_count(
+        "MIN_CLUSTER_COUNT", show="min_cluster_count"
+    )
     """Minimum number of clusters while the warehouse is running. Requires Enterprise Edition."""
     scaling_policy: Literal["STANDARD", "ECONOMY"] | None = prop(
         "SCALING_POLICY",
@@ -317,19 +322,23 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
     """Creates the warehouse in the suspended state. Otherwise it starts, and is billed for at least a minute. Has no
     effect after creation.
     """
-    resource_monitor: Annotated[Name, Names("RESOURCE MONITOR", "use")] | None = prop(
+    resource_monitor: Annotated[Annotated[Name, Names("RESOURCE MONITOR", "use")] | None, BY_ACCOUNTADMIN] = prop(
         "RESOURCE_MONITOR",
         show="resource_monitor",
         codec=Identifier(absent="null"),
         separate_statement=True,
         risk=PROTECTION.when(REPLACED),
     )
-    """Resource monitor assigned to the warehouse. Setting it requires ACCOUNTADMIN."""
-    resource_monitor_ref: Reference | None = ref("ResourceMonitor", resolves_to="resource_monitor")
+    """Resource monitor assigned to the warehouse. Setting it requires ACCOUNTADMIN. If you omit the field, a monitor
+    that an administrator assigns is kept.
+    """
+    resource_monitor_ref: Annotated[Reference | None, BY_ACCOUNTADMIN] = ref(
+        "ResourceMonitor", resolves_to="resource_monitor"
+    )
     """Reference to a ResourceMonitor resource. Alternative to resourceMonitor."""
     comment: Text | None = comment()
     """Comment on the warehouse."""
-    enable_query_acceleration: bool | None = prop(
+    enable_query_acceleration: Annotated[bool | None, IN_ENTERPRISE] = prop(
         "ENABLE_QUERY_ACCELERATION", show="enable_query_acceleration", decides="cost", risk=SERVERLESS
     )
     """Enables the query acceleration service, which runs parts of queries on shared compute."""

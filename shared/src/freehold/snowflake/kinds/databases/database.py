@@ -48,6 +48,7 @@ from freehold.snowflake.model.observation import Observation, Unknown
 from freehold.snowflake.model.property import ClausePosition, Target
 from freehold.snowflake.model.spec import ClonableSpec, CloneSource
 from freehold.snowflake.model.steps import Step
+from freehold.snowflake.sql.requirements import BY_ACCOUNTADMIN
 from freehold.snowflake.sql.securables import Scope
 
 
@@ -164,7 +165,7 @@ class DatabaseSpec(ClonableSpec, ContainerSpec):
     """Drops the default PUBLIC schema. Applied once, right after the database is created, and only if the schema is
     empty.
     """
-    replication: Replication | None = custom(
+    replication: Annotated[Replication | None, BY_ACCOUNTADMIN] = custom(
         alter=_alter_replication,
         incremental=True,
         observe=_observe_replication,

@@ -41,6 +41,7 @@ from freehold.snowflake.model.property import (
 )
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, RenamableSpec
 from freehold.snowflake.model.steps import DetachPlan, FieldDiff, Step
+from freehold.snowflake.sql.requirements import Requirement, Requires
 from freehold.snowflake.sql.securables import Scope
 
 TagValue = Annotated[Text, StringConstraints(min_length=1, max_length=256)]
@@ -268,7 +269,10 @@ class TagSpec(RenamableSpec, InSchemaSpec):
         risk=HARMLESS,
     )
     """Allows no values, so that the tag cannot be set on any object."""
-    propagate: Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"] | None = diffed(
+    propagate: Annotated[
+        Literal["NONE", "ON_DEPENDENCY", "ON_DATA_MOVEMENT", "ON_DEPENDENCY_AND_DATA_MOVEMENT"] | None,
+        Requires(Requirement.ENTERPRISE, lambda mode: mode != "NONE"),
+    ] = diffed(
         _diff_propagate,
         codec=_PropagateCodec(quoted=False),
         observe=column("propagate"),

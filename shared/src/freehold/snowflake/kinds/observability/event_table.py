@@ -6,6 +6,7 @@ Sources: CREATE EVENT TABLE, ALTER TABLE (event tables) and SHOW EVENT TABLES in
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Annotated
 
 from freehold.api.resource import Domain
 from freehold.api.risks import HARMLESS
@@ -25,6 +26,7 @@ from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import KEEP, Change
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
+from freehold.snowflake.sql.requirements import ENTERPRISE_ABOVE_ONE, IN_ENTERPRISE
 from freehold.snowflake.sql.securables import Scope
 
 
@@ -36,7 +38,9 @@ class EventTableSpec(MovableInSchemaSpec, InSchemaSpec):
 
     cluster_by: ClusteringKey | None = clustering_key()
     """Columns or expressions of the clustering key."""
-    data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION)
+    data_retention_time_in_days: Annotated[int | None, ENTERPRISE_ABOVE_ONE] = parameter(
+        "DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION
+    )
     """Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition. Events do not expire."""
     max_data_extension_time_in_days: int | None = parameter(
         "MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90, risk=HARMLESS
@@ -50,7 +54,7 @@ class EventTableSpec(MovableInSchemaSpec, InSchemaSpec):
     """Comment on the event table."""
     row_access_policy: RowAccessPolicyUse | None = column_policies.ROW_ACCESS.field()
     """Row access policy that controls who can see which events."""
-    search_optimization: SearchTargets | None = search_targets()
+    search_optimization: Annotated[SearchTargets | None, IN_ENTERPRISE] = search_targets()
     """Search methods to optimize, each as EQUALITY, SUBSTRING or FULL_TEXT of a column, such as EQUALITY(RECORD_TYPE).
     An empty list optimizes the whole table.
     """

@@ -38,6 +38,7 @@ from freehold.snowflake.model.observation import (
     owner_only_property,
 )
 from freehold.snowflake.model.property import Change, Property, set_to
+from freehold.snowflake.sql.requirements import Requirement, Requires
 
 
 def _optional_row(name: str) -> FieldReader:
@@ -282,7 +283,8 @@ class HandlerSpec(RoutineSpec):
 class PythonSpec(HandlerSpec):
     """Fields of a routine with a Python handler."""
 
-    runtime_version: Text = runtime_version_field(required=True)
+    # Snowflake runs the handler's module to validate it.
+    runtime_version: Annotated[Text, Requires(Requirement.WAREHOUSE)] = runtime_version_field(required=True)
     """Python version, such as "3.12". Quote it so that YAML does not read 3.10 as 3.1."""
     snowpark_package: Text | None = _snowpark_field(_PYTHON_SNOWPARK.check)
     """Snowpark package: snowflake-snowpark-python, with or without ==VERSION. Overrides an entry for it in packages.

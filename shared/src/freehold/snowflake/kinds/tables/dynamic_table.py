@@ -70,6 +70,7 @@ from freehold.snowflake.model.property import (
 )
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql.requirements import ENTERPRISE_ABOVE_ONE
 from freehold.snowflake.sql.securables import Scope
 
 _REINITIALIZED = "the table is refreshed in full, which uses credits"
@@ -376,7 +377,9 @@ class DynamicTableSpec(MovableInSchemaSpec, InSchemaSpec):
     """
     cluster_by: ClusteringKey | None = clustering_key()
     """Columns or expressions of the clustering key."""
-    data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION)
+    data_retention_time_in_days: Annotated[int | None, ENTERPRISE_ABOVE_ONE] = parameter(
+        "DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION
+    )
     """Time Travel retention period in days. At most 1 on Standard Edition and for transient tables."""
     max_data_extension_time_in_days: int | None = parameter(
         "MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90, risk=HARMLESS

@@ -72,6 +72,7 @@ from freehold.snowflake.model.spec import (
 from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
+from freehold.snowflake.sql.requirements import ENTERPRISE_ABOVE_ONE, IN_ENTERPRISE
 from freehold.snowflake.sql.securables import Scope
 
 
@@ -150,7 +151,9 @@ class BaseTableSpec(MovableInSchemaSpec, InSchemaSpec):
         "ENABLE_SCHEMA_EVOLUTION", show="enable_schema_evolution", risk=HARMLESS
     )
     """Allows data loads to add columns and drop NOT NULL constraints. Columns added by loads are not managed."""
-    data_retention_time_in_days: int | None = parameter("DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION)
+    data_retention_time_in_days: Annotated[int | None, ENTERPRISE_ABOVE_ONE] = parameter(
+        "DATA_RETENTION_TIME_IN_DAYS", ge=0, le=90, risk=RETENTION
+    )
     """Time Travel retention period in days, from 0 to 90. At most 1 on Standard Edition and for transient tables."""
     max_data_extension_time_in_days: int | None = parameter(
         "MAX_DATA_EXTENSION_TIME_IN_DAYS", ge=0, le=90, risk=HARMLESS
@@ -168,7 +171,7 @@ class BaseTableSpec(MovableInSchemaSpec, InSchemaSpec):
     """Join policy that controls when queries must join the table."""
     storage_lifecycle_policy: StorageLifecyclePolicyUse | None = column_policies.STORAGE_LIFECYCLE.field()
     """Storage lifecycle policy that archives or expires rows."""
-    search_optimization: SearchTargets | None = search_targets()
+    search_optimization: Annotated[SearchTargets | None, IN_ENTERPRISE] = search_targets()
     """Search methods to optimize, each as EQUALITY, SUBSTRING, GEO or FULL_TEXT of a column, such as EQUALITY(ID). An
     empty list optimizes the whole table.
     """

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
+from typing import Annotated
 
 from freehold.api.resource import Domain, only_when
 from freehold.api.risks import HARMLESS
@@ -40,6 +41,7 @@ from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import Change, ClausePosition, Target, set_to
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import lexer
+from freehold.snowflake.sql.requirements import IN_ENTERPRISE
 from freehold.snowflake.sql.securables import Scope
 
 _COLUMNS_CHANGED = 2057
@@ -104,7 +106,9 @@ class ViewSpec(MovableInSchemaSpec, InSchemaSpec):
     """Schedule of the data metric functions: 5, 15, 30, 60, 720 or 1440 MINUTE, or a cron expression such as USING CRON
     0 8 * * * UTC. Defaults to 60 MINUTE.
     """
-    data_metric_functions: list[_view_columns.DataMetric] | None = _view_columns.data_metric_functions_field()
+    data_metric_functions: Annotated[list[_view_columns.DataMetric] | None, IN_ENTERPRISE] = (
+        _view_columns.data_metric_functions_field()
+    )
     """Data metric functions on the view. Functions added by others are not removed. Requires Enterprise Edition,
     EXECUTE DATA METRIC FUNCTION on the account, and a warehouse for Freehold's session.
     """

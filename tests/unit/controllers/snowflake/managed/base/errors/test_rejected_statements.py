@@ -96,7 +96,7 @@ async def test_account_parameter_without_accountadmin_suggests_use_role() -> Non
 
     await rig.reconcile(key)
 
-    assert "Only ACCOUNTADMIN can set it. Set spec.useRole" in rig.sync_error(key)
+    assert "Only ACCOUNTADMIN can set it. Freehold needs no ACCOUNTADMIN if" in rig.sync_error(key)
 
 
 def test_remedy_names_required_system_role() -> None:
@@ -104,7 +104,7 @@ def test_remedy_names_required_system_role() -> None:
     error = SnowflakeError("Insufficient privileges to operate on account 'X'.", number=3001, sqlstate="42501")
 
     assert str(kind.permission_hint(kind.target(("RM",)), "R", error.message)).startswith(
-        "Only ACCOUNTADMIN can create it. Set spec.useRole"
+        "Only ACCOUNTADMIN can create it. Freehold needs no ACCOUNTADMIN if"
     )
 
 

@@ -1,0 +1,180 @@
+"""The prerequisites of manifests: account privileges, ACCOUNTADMIN, a warehouse, an edition and chart values.
+
+Snowflake reports them one error after another. `freehold plan`, `doctor` and `role-script` print them all at once.
+Privileges on other roles' objects are not among them, because the manifests do not say who owns an object.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from pydantic import ValidationError
+
+from freehold.api.common import ResourceRef
+from freehold.api.resource import Domain
+from freehold.base.identifiers import InvalidName
+from freehold.base.identity import Binding, Name
+from freehold.base.text import format_names
+from freehold.catalog.registry import CUSTOM_KINDS, chart_component
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.kind import Kind
+from freehold.snowflake.model.references import find_references, run_resolver
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.model.touched import touched_objects
+from freehold.snowflake.planner.diff import compared_detail_queries
+from freehold.snowflake.planner.role_script import build_account_grant, required_account_privileges
+from freehold.snowflake.sql.remedies import ACCOUNTADMIN_REMEDY
+from freehold.snowflake.sql.requirements import EDITION_BY_TYPE, Requirement, field_requirements, needs_warehouse
+from freehold.snowflake.tenancy.allowlists import privileged_roles_in
+from freehold.snowflake.tenancy.request import AccessRequest
+
+PRIVILEGED_ROLES_VALUE = "allowedPrivilegedRoles"
+
+_EDITION_REMEDY = "Use an account of this edition or a higher one, or remove them from the manifests."
+_REMEDIES = {
+    Requirement.ACCOUNTADMIN: ACCOUNTADMIN_REMEDY,
+    Requirement.WAREHOUSE: "Set spec.warehouse in the ProviderConfig, and grant USAGE on that warehouse to the role.",
+    Requirement.ENTERPRISE: _EDITION_REMEDY,
+    Requirement.BUSINESS_CRITICAL: _EDITION_REMEDY,
+    Requirement.CHART_VALUE: "Add it with `helm upgrade`, and repeat the entries that a list already has.",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Prerequisite:
+    """One thing that one resource needs.
+
+    Attributes:
+        name: The privilege, or the chart value.
+        value: The setting of the chart value, or the entry that it must list.
+        field: The field of the spec that needs it. Empty if the resource as a whole does.
+        to_create: It is not needed for an object that exists.
+        use_role: The resource's `spec.useRole`.
+    """
+
+    resource: Key
+    requirement: Requirement
+    name: str = ""
+    value: str = ""
+    field: str = ""
+    to_create: bool = False
+    use_role: str | None = None
+
+
+class Advice(NamedTuple):
+    """One thing that is needed, the kinds and fields that need it, and the way to provide it."""
+
+    requirement: Requirement
+    name: str
+    needed: str
+    needed_by: str
+    remedy: str
+
+    def __str__(self) -> str:
+        return f"{self.needed} for {self.needed_by}: {self.remedy}"
+
+
+def find_prerequisites(resources: Iterable[Object], declared: Mapping[Key, Object]) -> list[Prerequisite]:
+    """Return the prerequisites of resources. Invalid ones are skipped, because other checks report them.
+
+    References are resolved in `declared`. A prerequisite that depends on a reference to another resource is omitted.
+    """
+    found = []
+    for resource in resources:
+        if resource.kind in CUSTOM_KINDS:
+            found += _of_custom_kind(resource.key)
+        elif resource.kind in KINDS:
+            with suppress(ValidationError, InvalidName):
+                spec = resource.parsed(KINDS[resource.kind].spec)
+                own = dict.fromkeys(_of_resource(resource.key, spec, declared))
+                found += (replace(prerequisite, use_role=spec.use_role) for prerequisite in own)
+    return found
+
+
+def kind_prerequisites(kind: Kind, key: Key) -> Iterator[Prerequisite]:
+    """Yield the role and the edition that a resource of a kind needs, whatever its spec is."""
+    if kind.system_role:
+        yield Prerequisite(key, Requirement.ACCOUNTADMIN, to_create=not kind.has_bindings)
+    if edition := EDITION_BY_TYPE.get(kind.object_type):
+        yield Prerequisite(key, edition)
+
+
+def advise(prerequisites: Iterable[Prerequisite], role: str) -> list[Advice]:
+    """Return the advice for each thing that is needed. Resources without `useRole` act as `role`."""
+    needed_by = defaultdict[tuple[Requirement, str, str], set[str]](set)
+    for prerequisite in prerequisites:
+        subject = prerequisite.resource.kind + (f" spec.{prerequisite.field}" if prerequisite.field else "")
+        is_privilege = prerequisite.requirement is Requirement.PRIVILEGE
+        detail = (prerequisite.use_role or role) if is_privilege else prerequisite.value
+        needed_by[prerequisite.requirement, prerequisite.name, detail].add(subject)
+    advice = []
+    for (requirement, name, detail), subjects in sorted(needed_by.items()):
+        if requirement is Requirement.PRIVILEGE:
+            needed = name
+            remedy = str(build_account_grant([name], detail))
+        else:
+            needed = f"{detail} in the chart value {name}" if name else requirement.value
+            remedy = _REMEDIES[requirement]
+        advice.append(Advice(requirement, name, needed, format_names(sorted(subjects)), remedy))
+    return sorted(advice, key=lambda item: list(Requirement).index(item.requirement))
+
+
+def _of_custom_kind(key: Key) -> Iterator[Prerequisite]:
+    """Yield the switch of a kind that the chart disables by default."""
+    component = chart_component(key.kind)
+    if component not in (Domain.ACCOUNT.value, Domain.SCHEMA.value):
+        yield Prerequisite(key, Requirement.CHART_VALUE, f"{component}.enabled", "true")
+
+
+def _of_resource(key: Key, spec: SnowflakeSpec, declared: Mapping[Key, Object]) -> Iterator[Prerequisite]:
+    kind = KINDS[key.kind]
+    request = _build_request(kind, key.namespace, spec, declared)
+    for role in sorted(privileged_roles_in(request)):
+        yield Prerequisite(key, Requirement.CHART_VALUE, PRIVILEGED_ROLES_VALUE, role)
+    if any(_is_read_with_warehouse(kind, spec, name) for name in request.names):
+        yield Prerequisite(key, Requirement.WAREHOUSE)
+    if spec.management_policies.observe_only:
+        if kind.show.required_privilege:
+            yield Prerequisite(key, Requirement.PRIVILEGE, kind.show.required_privilege)
+        return
+    for privilege in sorted(required_account_privileges(kind, [spec])):
+        yield Prerequisite(key, Requirement.PRIVILEGE, privilege, to_create=privilege == kind.create_privilege)
+    yield from kind_prerequisites(kind, key)
+    for touched in request.touched:
+        if edition := EDITION_BY_TYPE.get(touched.type):
+            yield Prerequisite(key, edition)
+    for attribute, requires in field_requirements(kind.spec).items():
+        value = getattr(spec, attribute)
+        if value is not None and requires.when(value):
+            yield Prerequisite(key, requires.requirement, field=kind.spec.model_fields[attribute].alias or attribute)
+
+
+def _build_request(kind: Kind, namespace: str, spec: SnowflakeSpec, declared: Mapping[Key, Object]) -> AccessRequest:
+    """Return the objects that a spec manages and names, as far as its references are declared."""
+
+    def find(reference: ResourceRef) -> SnowflakeSpec:
+        return declared[Key(reference.kind, reference.namespace, reference.name)].parsed(KINDS[reference.kind].spec)
+
+    referenced = {}
+    for reference in find_references(spec, namespace):
+        with suppress(KeyError):
+            resolver = KINDS[reference.kind].resolve_name_parts(find(reference), reference.namespace, KINDS)
+            referenced[reference.field] = run_resolver(resolver, find)
+    names: tuple[Name | Binding, ...] = ()
+    with suppress(KeyError):
+        names = tuple(run_resolver(kind.resolve_names(spec, namespace, KINDS), find))
+    return AccessRequest(kind, namespace, names, spec.use_role, touched_objects(spec, referenced), spec)
+
+
+def _is_read_with_warehouse(kind: Kind, spec: SnowflakeSpec, name: Name | Binding) -> bool:
+    """Return True if the comparison of a spec with Snowflake queries the Information Schema, as for a tag."""
+    if kind.is_grant_rule:
+        return False
+    target = kind.target_for(name)
+    queries = [kind.build_query(query, target) for query in compared_detail_queries(kind, spec, ())]
+    return any(map(needs_warehouse, [kind.list_query(target).query, *queries]))

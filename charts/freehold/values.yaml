@@ -244,6 +244,12 @@ networkPolicy:
   # Additional egress rules for every component, for example to a proxy.
   extraEgress: []
 
+# API Priority and Fairness for Freehold's own requests.
+flowControl:
+  # Create a PriorityLevelConfiguration and two FlowSchemas, so that requests for claims and Leases do not queue behind
+  # others on a busy API server. GKE can deny a FlowSchema that names a custom priority level.
+  enabled: false
+
 # The admission webhook, which checks ownership of an object at `kubectl apply`. Without it, conflicts are reported
 # later in conditions.
 webhook:
@@ -289,11 +295,10 @@ webhook:
   extraVolumes: []
   # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. It sets no user or group, because OpenShift assigns them. Elsewhere, the images run as
+  # user 65532.
   podSecurityContext:
     runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
   # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
@@ -313,6 +318,10 @@ webhook:
     enabled: true
     # Number or percentage of pods that can be evicted at the same time.
     maxUnavailable: 1
+  # Annotations of the ValidatingWebhookConfiguration. The default stops AKS from rewriting its `namespaceSelector`,
+  # which would conflict with each upgrade.
+  configurationAnnotations:
+    admissions.enforcer/disabled: 'true'
   # Autoscaling based on CPU usage.
   autoscaling:
     # Create a HorizontalPodAutoscaler. If true, `replicas` is ignored.
@@ -380,11 +389,10 @@ account:
   extraVolumes: []
   # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. It sets no user or group, because OpenShift assigns them. Elsewhere, the images run as
+  # user 65532.
   podSecurityContext:
     runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
   # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
@@ -464,11 +472,10 @@ schema:
   extraVolumes: []
   # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. It sets no user or group, because OpenShift assigns them. Elsewhere, the images run as
+  # user 65532.
   podSecurityContext:
     runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
   # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.
@@ -550,11 +557,10 @@ postgres:
   extraVolumes: []
   # Additional volume mounts of the container.
   extraVolumeMounts: []
-  # Security context of the pods. If the platform assigns user IDs, set `runAsUser` and `runAsGroup` to null.
+  # Security context of the pods. It sets no user or group, because OpenShift assigns them. Elsewhere, the images run as
+  # user 65532.
   podSecurityContext:
     runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
     seccompProfile:
       type: RuntimeDefault
   # Security context of the container. The default security contexts meet the `restricted` Pod Security Standard.

@@ -22,9 +22,7 @@ podDisruptionBudget:
   maxUnavailable: 1
 podLabels: {}
 podSecurityContext:
-  runAsGroup: 65532
   runAsNonRoot: true
-  runAsUser: 65532
   seccompProfile:
     type: RuntimeDefault
 priorityClassName: ''

@@ -22,7 +22,7 @@ FAILOVER_ACCOUNT = "VAULT"
 OUTAGE_ACCOUNT = "SILENT"
 """Account that tests may make unresponsive."""
 EXISTING_ACCOUNT = "EXISTING"
-"""Account that one test imports as a whole."""
+"""Account that the install guide connects."""
 TEAMS_ACCOUNT = "TEAMS"
 """Account for the teams of `freehold tenant create`."""
 TOKEN_ISSUER = Issuer("https://kubernetes.test")
@@ -120,8 +120,8 @@ SEED = {
                 for name in ("SAM", "SUE")
             },
         },
-        {"name": EXISTING_ACCOUNT, "locator": "FH00005"},
-        {"name": TEAMS_ACCOUNT, "locator": "FH00006"},
+        {"name": EXISTING_ACCOUNT, "locator": "FH00005", "used": True},
+        {"name": TEAMS_ACCOUNT, "locator": "FH00006", "used": True},
     ],
 }
 """Emulator seed.
@@ -137,5 +137,6 @@ SEED = {
 
 
 def sample_accounts(**settings: Any) -> tuple[SeedAccount, ...]:
-    """Return an empty account in which all samples can be applied, followed by the other accounts of `SEED`."""
-    return SeedAccount.model_validate({**_REPLICATING, **settings}), *Seed.model_validate(SEED).accounts[1:]
+    """Return an empty account in which all samples can be applied, followed by the other new accounts of `SEED`."""
+    others = (account for account in Seed.model_validate(SEED).accounts[1:] if not account.used)
+    return SeedAccount.model_validate({**_REPLICATING, **settings}), *others

@@ -117,6 +117,18 @@ def test_every_chart_value_exists(page: Path) -> None:
             _check_values(values, VALUES)
 
 
+@pages
+def test_no_page_undoes_the_values_of_the_install_guide(page: Path) -> None:
+    """Helm replaces a list, and an upgrade with `--set` alone resets all other values."""
+    text = page.read_text().replace("\\\n", " ")
+    lists = {"platformNamespaces": {"data", "platform"}, "workloadIdentity.namespaces": {"data"}}
+    for name, namespaces in lists.items():
+        for listed in re.findall(rf"{name}(?:\[\d\]=|=\{{|: \[)([\w, -]+)", text):
+            assert namespaces <= set(listed.replace(" ", "").split(",")), name
+    for command in re.findall(r"helm upgrade freehold .*", text):
+        assert "reuse-values" in command
+
+
 def _check_values(values: Any, schema: dict[str, Any]) -> None:
     assert values in schema.get("enum", [values])
     if "properties" in schema:

@@ -135,7 +135,7 @@ def evaluate_role(
     incomplete = {kind.name for kind in kinds if role_script.required_account_privileges(kind).difference(held)}
     reserved = {kind.name for kind in kinds if kind.system_role not in ("", role)}
     unused = incomplete - {need.resource.kind for need in missing}
-    suffix = f"; missing for unused kinds: {format_names(sorted(unused))}" if unused else ""
+    suffix = f"; missing for new objects of: {format_names(sorted(unused))}" if unused else ""
     suffix += f"; a system role is required for {format_names(sorted(reserved))}" if reserved else ""
     covered = len(kinds) - len(incomplete | reserved)
     yield Finding(FindingStatus.OK, f"{prefix} has the account privileges for {covered} of {len(kinds)} kinds{suffix}")
@@ -151,8 +151,8 @@ def _owned_roles(claims: Iterable[Object], config: Object) -> set[str]:
 async def _find_in_question(installation: Installation, kinds: Collection[Kind], config: Object) -> list[Prerequisite]:
     """Return the prerequisites of a ProviderConfig's resources, without the chart values that are set.
 
-    Of a resource that is in sync, only the privileges count, which it needs again to correct drift. A warehouse to
-    which an administrator has assigned the monitor in its spec needs no ACCOUNTADMIN.
+    A resource that is Ready and in sync lacks nothing. The owner of an adopted database needs no CREATE DATABASE, and a
+    warehouse that already has the monitor of its spec needs no ACCOUNTADMIN.
     """
     declared = {}
     own = []
@@ -160,13 +160,10 @@ async def _find_in_question(installation: Installation, kinds: Collection[Kind],
     for kind in kinds:
         for resource in await installation.list_resources(kind.resource.path):
             declared[resource.key] = resource
+            if is_current(resource, "Ready") and is_current(resource, "Synced"):
+                continue
             reference = await provider_reference(resource.namespace, resource.parsed(kind.spec), get_once)
             if provider_key(resource.namespace, reference) == (config.namespace, config.name):
                 own.append(resource)
     allowed = {(PRIVILEGED_ROLES_VALUE, role) for role in installation.flag_values("allowed-privileged-roles")}
-    return [
-        need
-        for need in find_prerequisites(own, declared)
-        if (need.name, need.value) not in allowed
-        and (need.requirement is Requirement.PRIVILEGE or not is_current(declared[need.resource], "Synced"))
-    ]
+    return [need for need in find_prerequisites(own, declared) if (need.name, need.value) not in allowed]

@@ -142,7 +142,7 @@ def test_quota_denies_a_provider_config_of_the_team(sales: Tenant) -> None:
 
 def test_first_week_needs_no_administrator(sales: Tenant) -> None:
     sql = partial(sales.emulator.sql, account=TEAMS_ACCOUNT)
-    _values, schema, code, consent, sharing = code_blocks(GUIDE, "yaml")
+    schema, code, consent, sharing = code_blocks(GUIDE, "yaml")
 
     def create(kind: str, name: str, spec: dict[str, Any], team: Tenant = sales) -> None:
         team.apply(kind, name, spec=spec)

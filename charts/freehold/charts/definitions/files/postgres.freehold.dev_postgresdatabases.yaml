@@ -109,13 +109,12 @@ spec:
                         or no longer lists the database. Defaults to Retain.
                     adoptionPolicy:
                       description: 'Action when an unmanaged database or role with the same name exists: adopt takes it over,
-                        and fail-if-exists (the default) reports an error. A cluster in another namespace must list the database
-                        or role in allowedAdoptions.'
+                        and fail-if-exists reports an error. A cluster in another namespace must list the database or role
+                        in allowedAdoptions. Defaults to fail-if-exists.'
                       enum:
                       - adopt
                       - fail-if-exists
                       type: string
-                      default: fail-if-exists
                     adminRoleName:
                       maxLength: 63
                       type: string
@@ -134,7 +133,6 @@ spec:
                     readOnlyRole:
                       description: Creates a read-only role. Defaults to false.
                       type: boolean
-                      default: false
                     roRoleName:
                       maxLength: 63
                       type: string
@@ -351,24 +349,22 @@ spec:
                       - rule: self == oldSelf
                         message: passwordConfig is immutable; to change it, create a new resource
                     sessionsOnRotation:
-                      description: 'Action on a role''s open sessions after its password Secret changes: Keep (the default)
-                        or Terminate. Terminate also refuses the role''s logins for a few seconds. It does not end idle clients
-                        of a pooler in transaction mode. After a leak, also run `kubectl delete pooler CLUSTER-pooler-rw`
-                        (and `-ro`) in the cluster''s namespace.'
+                      description: 'Action on a role''s open sessions after its password Secret changes: Keep or Terminate.
+                        Terminate also refuses the role''s logins for a few seconds. It does not end idle clients of a pooler
+                        in transaction mode. After a leak, also run `kubectl delete pooler CLUSTER-pooler-rw` (and `-ro`)
+                        in the cluster''s namespace. Defaults to Keep.'
                       enum:
                       - Keep
                       - Terminate
                       type: string
-                      default: Keep
                     tablePrivileges:
-                      description: Enforce (the default) restores the privileges of the read-write and read-only roles on
-                        all tables and sequences. GrantOnce grants them when a role first gets access to a schema, so that
-                        migrations can revoke them.
+                      description: Enforce restores the privileges of the read-write and read-only roles on all tables and
+                        sequences. GrantOnce grants them when a role first gets access to a schema, so that migrations can
+                        revoke them. Defaults to Enforce.
                       enum:
                       - Enforce
                       - GrantOnce
                       type: string
-                      default: Enforce
                     secrets:
                       description: Names, labels and additional keys of the Secrets that applications read.
                       properties:
@@ -497,14 +493,12 @@ spec:
                             format: int64
                           createdb:
                             description: Allows the role to create databases (CREATEDB). The cluster must allow createdb and
-                              be in the same namespace.
+                              be in the same namespace. Defaults to false.
                             type: boolean
-                            default: false
                           replication:
                             description: Allows the role to use replication connections and slots (REPLICATION). The cluster
-                              must allow replication and be in the same namespace.
+                              must allow replication and be in the same namespace. Defaults to false.
                             type: boolean
-                            default: false
                           inRoles:
                             items:
                               maxLength: 63
@@ -601,10 +595,11 @@ spec:
                       == 0) && (!has(self.schemas) || size(self.schemas) == 0)'
                   - fieldPath: .roRoleName
                     message: 'roRoleName requires readOnlyRole: true'
-                    rule: '!has(self.roRoleName) || self.readOnlyRole'
+                    rule: '!has(self.roRoleName) || has(self.readOnlyRole) && self.readOnlyRole'
                   - fieldPath: .passwordConfig
                     message: 'passwordConfig.externalROSecretRef requires readOnlyRole: true'
-                    rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole'
+                    rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || has(self.readOnlyRole)
+                      && self.readOnlyRole'
                   - rule: has(self.template) == has(oldSelf.template)
                     message: template is immutable and cannot be added or removed; to change it, create a new resource
                     fieldPath: .template

@@ -413,14 +413,13 @@ spec:
                       type: string
                       description: Namespace of the resource. Defaults to the namespace of the referring resource.
                     kind:
-                      description: Kind of the resource.
+                      description: Kind of the resource. Defaults to SAML2Integration.
                       enum:
                       - SAML2Integration
                       - ExternalOAuthIntegration
                       - OAuthIntegrationForCustomClients
                       - OAuthIntegrationForPartnerApplications
                       type: string
-                      default: SAML2Integration
                   required:
                   - name
                   type: object

@@ -272,7 +272,8 @@ spec:
                 description: Resumes a suspended pool when a service or job starts. Defaults to true.
               initiallySuspended:
                 type: boolean
-                description: Creates the pool in the suspended state. Has no effect after creation.
+                description: Creates the pool in the suspended state. Otherwise it starts, and is billed. Has no effect after
+                  creation.
               autoSuspendSecs:
                 minimum: 0
                 type: integer

@@ -472,9 +472,8 @@ spec:
                           pattern: ^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$
                           type: string
                         withFailover:
-                          description: Allows the database to fail over to this account.
+                          description: Allows the database to fail over to this account. Defaults to false.
                           type: boolean
-                          default: false
                       required:
                       - accountIdentifier
                       type: object

@@ -452,12 +452,11 @@ spec:
                           type: string
                           description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         kind:
-                          description: Kind of the resource.
+                          description: Kind of the resource. Defaults to InternalStage.
                           enum:
                           - InternalStage
                           - ExternalStage
                           type: string
-                          default: InternalStage
                       required:
                       - name
                       type: object
@@ -548,14 +547,13 @@ spec:
                           type: string
                           description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         kind:
-                          description: Kind of the resource.
+                          description: Kind of the resource. Defaults to SecretWithGenericString.
                           enum:
                           - SecretWithGenericString
                           - SecretWithBasicAuthentication
                           - SecretWithClientCredentials
                           - SecretWithAuthorizationCodeGrant
                           type: string
-                          default: SecretWithGenericString
                       required:
                       - name
                       type: object

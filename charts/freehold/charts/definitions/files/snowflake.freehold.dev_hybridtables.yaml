@@ -380,15 +380,13 @@ spec:
                         Some changes require the freehold.dev/confirm annotation, and drops and recreates the object.
                       properties:
                         start:
-                          description: First value.
+                          description: First value. Defaults to 1.
                           type: integer
                           format: int64
-                          default: 1
                         increment:
-                          description: Step between values. May be negative.
+                          description: Step between values. May be negative. Defaults to 1.
                           type: integer
                           format: int64
-                          default: 1
                         order:
                           type: boolean
                           description: Generates values in insertion order. The default depends on the account's NOORDER_SEQUENCE_AS_DEFAULT

@@ -368,7 +368,7 @@ spec:
                           type: string
                           description: Namespace of the resource. Defaults to the namespace of the referring resource.
                         kind:
-                          description: Kind of the resource.
+                          description: Kind of the resource. Defaults to Table.
                           enum:
                           - Table
                           - View
@@ -377,7 +377,6 @@ spec:
                           - IcebergTable
                           - MaterializedView
                           type: string
-                          default: Table
                       required:
                       - name
                       type: object

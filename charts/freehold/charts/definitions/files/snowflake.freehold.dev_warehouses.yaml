@@ -304,13 +304,15 @@ spec:
                 description: Resumes a suspended warehouse when a query is submitted.
               initiallySuspended:
                 type: boolean
-                description: Creates the warehouse in the suspended state. Has no effect after creation.
+                description: Creates the warehouse in the suspended state. Otherwise it starts, and is billed for at least
+                  a minute. Has no effect after creation.
               resourceMonitor:
                 maxLength: 255
                 minLength: 1
                 pattern: ^[^\x00]+$
                 type: string
-                description: Resource monitor assigned to the warehouse. Setting it requires ACCOUNTADMIN.
+                description: Resource monitor assigned to the warehouse. Setting it requires ACCOUNTADMIN. If you omit the
+                  field, a monitor that an administrator assigns is kept.
               resourceMonitorRef:
                 description: Reference to a ResourceMonitor resource. Alternative to resourceMonitor.
                 properties:

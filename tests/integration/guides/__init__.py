@@ -1,0 +1,1 @@
+"""Tests that follow several guides on one installation."""

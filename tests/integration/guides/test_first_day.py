@@ -1,0 +1,274 @@
+"""The install guide, the Quick start, the import guide and the multi-tenancy guide, in sequence on the used account.
+
+Helm installs the chart, whose pods run as local processes. The account's CI job creates and drops databases meanwhile.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from freehold_devstack.base.processes import wait_until
+from freehold_devstack.cluster.controlplane import ControlPlane
+from tests.harness.doc_examples import code_blocks, fenced_blocks
+from tests.harness.paths import DOCS, ROOT
+from tests.harness.processes.emulator import EmulatorProcess
+from tests.harness.tenants.shell import shell
+from tests.harness.tenants.tenant import DEADLINE, HIGH_RATE_LIMIT, RETRY_DEADLINE, Tenant
+
+OFF_BOARDING = DOCS / "guides/off-boarding.md"
+MULTI_TENANCY = DOCS / "security/multi-tenancy.md"
+
+SNOW = """#!/bin/sh
+if [ "$4" = --filename ]; then cat "$5"; else echo "$5;"; fi >> sent.sql
+"""
+"""Replaces Snowflake's CLI, and records its statements."""
+
+
+@dataclass(frozen=True)
+class Reader:
+    """A reader of the guides, with a shell in a folder. `data` is the namespace of the install guide."""
+
+    data: Tenant
+    folder: Path
+
+    @property
+    def emulator(self) -> EmulatorProcess:
+        return self.data.emulator
+
+    @property
+    def address(self) -> str:
+        return f"{self.emulator.host}:{self.emulator.port}"
+
+    @property
+    def local_fields(self) -> dict[str, Any]:
+        """The fields that point a ProviderConfig to the emulator, and remove its delays."""
+        endpoint = {"host": self.emulator.host, "port": self.emulator.port, "caBundle": self.emulator.ca}
+        return {**endpoint, "rateLimit": HIGH_RATE_LIMIT, "deletion": {"gracePeriod": "0s"}}
+
+    def run(self, script: str) -> str:
+        """Run commands, and return their output. A plan may exit with 2, which means that it has changes."""
+        wrapper = f"""
+            PATH="$PWD:$PATH"
+            freehold() {{
+              case $1 in
+                import|access) command freehold "$@" --allowed-hosts={self.address} ;;
+                plan) command freehold "$@" --allowed-hosts={self.address} || [ $? = 2 ] ;;
+                *) command freehold "$@" ;;
+              esac
+            }}
+        """
+        return shell(self.data, self.folder, f"{wrapper}\n{script}")
+
+    def run_sql(self, script: str, role: str = "ACCOUNTADMIN") -> None:
+        for statement in statements(script):
+            self.emulator.sql(statement, role)
+
+    def doctor_problems(self) -> list[str]:
+        findings = json.loads(self.run("freehold doctor --output=json || true"))["findings"]
+        return [f"{finding['check']}: {finding['message']}" for finding in findings if finding["status"] != "ok"]
+
+    def check_doctor(self) -> None:
+        wait_until(lambda: not self.doctor_problems(), DEADLINE, "a silent doctor", lambda: str(self.doctor_problems()))
+
+    def edit_file(self, diff: str) -> None:
+        """Apply a diff of adjacent lines, whose first line is a comment with the path of the file."""
+        comment, *lines = diff.splitlines(keepends=True)
+        file = self.folder / comment.removeprefix("#").strip()
+        old, new = ("".join(line[1:] for line in lines if line.startswith(sign)) for sign in "-+")
+        assert file.read_text().count(old) == 1, file.read_text()
+        file.write_text(file.read_text().replace(old, new))
+
+
+def statements(script: str) -> list[str]:
+    """Return the statements of a script, without comments."""
+    return [statement.strip() for statement in re.sub(r"(?m)(^| )-- .*", "", script).split(";")[:-1]]
+
+
+@pytest.fixture
+def reader(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
+    (tmp_path / "charts").symlink_to(ROOT / "charts")
+    (tmp_path / "snow").write_text(SNOW)
+    (tmp_path / "snow").chmod(0o700)
+    emulator = EmulatorProcess(tmp_path_factory.mktemp("endpoint"), {"accounts": [{"used": True, "ci_job": True}]})
+    try:
+        with ControlPlane(run_pods=True) as control_plane:
+            yield Reader(Tenant(control_plane, emulator, "data"), tmp_path)
+    finally:
+        emulator.stop()
+
+
+def install(reader: Reader) -> None:
+    """Follow the install guide without images, and with its alternatives to cert-manager and workload identity."""
+    blocks = [block for _, block in fenced_blocks(DOCS / "install.md")]
+    _cli, _images, _cert_manager, chart, _kinds, user, namespaces, *logins, doctor = blocks
+    _issuer, _identity, _identity_config, key, set_key, config = logins
+    local = f"certificates.mode=selfManaged,workloadIdentity.enabled=false,allowedHosts={{{reader.address}}}"
+    helm = f"""helm() {{ command helm "$@" --timeout=15m --set '{local}'; }}"""
+    reader.run(f"REGISTRY=registry.example\n{helm}\n{chart}{namespaces}")
+    reader.run_sql(user)
+    reader.run_sql(set_key.replace("YOUR_KEY", reader.run(key)))
+    fields = "".join(f"\n  {name}: {json.dumps(value)}" for name, value in reader.local_fields.items())
+    reader.run(config.replace("MYORG-MYACCOUNT", f"FREEHOLD-DEVSTACK{fields}"))
+    reader.check_doctor()
+    reader.run(doctor)
+
+
+def quick_start(reader: Reader) -> None:
+    emulator = reader.emulator
+    since = emulator.sequence
+    results = []
+    for block in code_blocks(DOCS / "quickstart.md", "sh"):
+        if block.startswith("devstack sql"):  # with a real account, the reader runs this in Snowsight
+            results.append(emulator.sql(shlex.split(block)[-1]))
+        elif "name: second" in block:
+            assert "is owned by Database data/quickstart" in reader.run(f"exec 2>&1\n! {block}")
+        else:
+            reader.run(block)
+    granted, _drift, revoked = results
+    assert {(row["privilege"], row["name"]) for row in granted} == {
+        ("USAGE", "QUICKSTART"),
+        ("USAGE", "QUICKSTART.SHOP"),
+        ("SELECT", "QUICKSTART.SHOP.ORDERS"),
+    }
+    assert revoked == []
+    assert emulator.statements('^GRANT SELECT ON FUTURE TABLES IN SCHEMA "QUICKSTART"', since=since, outcome="ok")
+    assert emulator.statements('"QUICKSTART"."SHOP"."ORDERS" ADD COLUMN', since=since, outcome="ok")
+    wait_until(lambda: "DriftCorrected" in dict(reader.data.events("quickstart")), DEADLINE, "the drift Event")
+    assert not emulator.sql("SHOW DATABASES LIKE 'QUICKSTART'")
+
+
+def give_access(reader: Reader, preflight: str, example: str) -> None:
+    """Run the script of the preflight. It has the guide's example, and more for the other objects of the account."""
+    script = reader.run(preflight)
+    assert set(statements(example)) <= set(statements(script))
+    reader.run_sql(script)
+    for warehouse in re.findall(r'CREATE WAREHOUSE (?:IF NOT EXISTS )?"(\w+)"', script):
+        reader.data.patch("ProviderConfig", "default", spec={"warehouse": warehouse})
+        reader.data.wait_ready("ProviderConfig", "default")
+
+
+def import_account(reader: Reader) -> None:
+    emulator = reader.emulator
+    (examples,) = (block for block in code_blocks(DOCS / "demo.md", "sh") if "CREATE ROLE ANALYST" in block)
+    for role, script in re.findall(r"--role (\w+) - <<EOF\n(.*?)^EOF", examples, re.MULTILINE | re.DOTALL):
+        reader.run_sql(script, role)
+    blocks = fenced_blocks(DOCS / "guides/existing-account.md")
+    last_step = [language for language, _ in blocks].index("diff")
+    preflight, grants, run_import, read, roles, plan, apply, left, access, back_out = (
+        block for _, block in blocks[:last_step]
+    )
+    give_access(reader, preflight, grants)
+
+    since = emulator.sequence
+    reader.run(run_import)
+    assert "CI_PR_" not in "".join(file.read_text() for file in (reader.folder / "manifests").rglob("*.yaml"))
+    imported = list(yaml.safe_load_all(reader.run(read)))
+    assert all(manifest in imported for manifest in yaml.safe_load_all(roles))
+    planned = reader.run(plan)
+    assert re.search(r"^Plan: \d+ to adopt\.$", planned, re.MULTILINE), planned
+    assert "Prerequisites" not in planned
+    reader.run(apply)
+    unmanaged = [line.split() for line in reader.run(left).splitlines()]
+    assert ["TABLE", "SHOP.RAW.ORDERS", "SYSADMIN"] in unmanaged
+    assert ["USER", "JANE", "USAGE", "ROLE", "ACCOUNTADMIN"] in unmanaged
+    assert "USER JANE  [RoleAccess data/analyst]" in reader.run(access)
+    reader.run(back_out)
+    assert not [sent.text for sent in emulator.statements(since=since) if not sent.is_read_only]
+
+    # The reader has backed out, and returns with step 5.
+    reader.run(apply)
+    *remove_person, _remove_team = fenced_blocks(OFF_BOARDING)
+    take_over(reader, [*blocks[last_step:], *remove_person])
+
+    # No step has taken Freehold's own objects from ACCOUNTADMIN.
+    emulator.sql("CREATE DATABASE OWN", "FREEHOLD")
+    emulator.sql("ALTER DATABASE OWN SET COMMENT = 'Changed by hand'", "ACCOUNTADMIN")
+
+
+def take_over(reader: Reader, blocks: Sequence[tuple[str, str]]) -> None:
+    """Run the last step of the import guide, off-board a user, and check the results."""
+    sql = reader.emulator.sql
+
+    def roles(user: str) -> list[str]:
+        return [row["role"] for row in sql(f"SHOW GRANTS TO USER {user}")]
+
+    def disabled() -> set[str]:
+        return {row["name"] for row in sql("SHOW USERS") if str(row["disabled"]).lower() == "true"}
+
+    disabled_before = disabled()
+    printed = []
+    for language, text in blocks:
+        if language == "diff":
+            reader.edit_file(text)
+        else:
+            printed.append(" ".join(reader.run(text).split()))
+    plan, _applied, _copied, missed, complete = printed
+    assert re.search(r"Plan: no changes; deletionPolicy Orphan is removed from \d+ resources;", plan), plan
+    assert "spec.deletionPolicy changes the effect of a later deletion" in plan
+    assert "JANE is still named by RoleAccess data/analyst; remove the user at manifests/roles" in missed
+    assert "is still named" not in complete
+
+    wait_until(lambda: roles("JANE") == ["ACCOUNTADMIN"], DEADLINE, "the revocation")
+    assert roles("JOE") == ["ANALYST"]
+    assert disabled() == {*disabled_before, "JANE"}
+    others = 'It still has 1 role that no resource declares: "ACCOUNTADMIN"'
+    assert others in " ".join(OFF_BOARDING.read_text().split())
+    wait_until(lambda: any(others in note for _, note in reader.data.events("jane")), DEADLINE, "the Event")
+
+
+def add_team(reader: Reader, commands: str, team: str) -> None:
+    *preparation, apply = commands.replace("sales", team).replace("MYORG-MYACCOUNT", "FREEHOLD-DEVSTACK").splitlines()
+    reader.run("\n".join(["rm -f sent.sql", *preparation]))
+    reader.run_sql((reader.folder / "sent.sql").read_text())
+    file = reader.folder / apply.split()[-1]
+    manifests = list(yaml.safe_load_all(file.read_text()))
+    (config,) = (manifest for manifest in manifests if manifest["kind"] == "ProviderConfig")
+    config["spec"] |= reader.local_fields
+    file.write_text(yaml.safe_dump_all(manifests))
+    reader.run(apply)
+    control_plane = reader.data.control_plane
+    Tenant(control_plane, reader.emulator, "platform").wait_ready("ProviderConfig", team)
+
+    def is_counted() -> bool:
+        (quota,) = Tenant(control_plane, reader.emulator, team).items("ResourceQuota")
+        return bool(quota["status"].get("used", {}).keys() == quota["spec"]["hard"].keys())
+
+    wait_until(is_counted, RETRY_DEADLINE, "the quota")
+
+
+def add_teams(reader: Reader) -> None:
+    prepare, commands = code_blocks(MULTI_TENANCY, "sh")
+    reader.run(prepare)
+    for team in ("sales", "finance"):
+        add_team(reader, commands, team)
+    sales = Tenant(reader.data.control_plane, reader.emulator, "sales")
+    sales.apply("Database", "sales", spec={"name": "SALES"})
+    sales.apply("Warehouse", "sales", spec={"name": "SALES_WH"})
+    orders = {"name": "ORDERS", "schemaRef": {"name": "marts"}, "columns": [{"name": "ID", "type": "NUMBER"}]}
+    sales.apply("Table", "orders", spec=orders)
+    for block in code_blocks(MULTI_TENANCY, "yaml"):
+        (reader.folder / "team.yaml").write_text(block)
+        reader.run("kubectl apply -f team.yaml\nkubectl wait --for=condition=Ready --timeout=5m -f team.yaml")
+    readable = {row["name"] for row in reader.emulator.sql("SHOW GRANTS TO ROLE FINANCE_READER")}
+    assert {"SALES.MARTS.ORDERS", "SALES.MARTS.ORDER_IDS"} <= readable
+
+
+def test_guides_work_in_sequence(reader: Reader) -> None:
+    install(reader)
+    quick_start(reader)
+    import_account(reader)
+    add_teams(reader)
+
+    # The later pages have broken nothing of the earlier ones.
+    reader.run("kubectl kustomize manifests | kubectl wait --for=condition=Ready --timeout=2m -f -")
+    assert "Plan: no changes." in reader.run("freehold plan -k manifests")
+    reader.check_doctor()

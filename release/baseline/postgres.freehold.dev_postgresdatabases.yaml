@@ -36,7 +36,6 @@ spec:
                       x-kubernetes-validations:
                       - {rule: 'self.matches(r''^[ -~]+$'')'}
                     adoptionPolicy:
-                      default: fail-if-exists
                       enum: [adopt, fail-if-exists]
                       type: string
                     allowConnections: {type: boolean}
@@ -166,7 +165,7 @@ spec:
                       x-kubernetes-validations:
                       - {rule: self.externalAdminSecretRef.name != self.externalRWSecretRef.name && (!has(self.externalROSecretRef) || self.externalROSecretRef.name != self.externalAdminSecretRef.name && self.externalROSecretRef.name != self.externalRWSecretRef.name)}
                       - {rule: self == oldSelf}
-                    readOnlyRole: {default: false, type: boolean}
+                    readOnlyRole: {type: boolean}
                     roRoleName:
                       maxLength: 63
                       type: string
@@ -176,7 +175,7 @@ spec:
                       items:
                         properties:
                           connectionLimit: {format: int64, maximum: 2147483647, minimum: 1, type: integer}
-                          createdb: {default: false, type: boolean}
+                          createdb: {type: boolean}
                           inRoles:
                             items:
                               maxLength: 63
@@ -198,7 +197,7 @@ spec:
                               - {rule: 'self.matches(r''^[^\x00-\x1f]*$'')'}
                             maxProperties: 20
                             type: object
-                          replication: {default: false, type: boolean}
+                          replication: {type: boolean}
                           secret:
                             properties:
                               labels:
@@ -302,11 +301,9 @@ spec:
                           type: object
                       type: object
                     sessionsOnRotation:
-                      default: Keep
                       enum: [Keep, Terminate]
                       type: string
                     tablePrivileges:
-                      default: Enforce
                       enum: [Enforce, GrantOnce]
                       type: string
                     tablespace: {maxLength: 1024, minLength: 1, type: string}
@@ -323,8 +320,8 @@ spec:
                   - {rule: '!has(self.icuRules) || has(self.localeProvider) && self.localeProvider == ''icu'''}
                   - {rule: '!has(self.builtinLocale) || has(self.localeProvider) && self.localeProvider == ''builtin'''}
                   - {rule: '!has(self.allowConnections) || self.allowConnections || (!has(self.extensions) || size(self.extensions) == 0) && (!has(self.schemas) || size(self.schemas) == 0)'}
-                  - {rule: '!has(self.roRoleName) || self.readOnlyRole'}
-                  - {rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || self.readOnlyRole'}
+                  - {rule: '!has(self.roRoleName) || has(self.readOnlyRole) && self.readOnlyRole'}
+                  - {rule: '!has(self.passwordConfig) || !has(self.passwordConfig.externalROSecretRef) || has(self.readOnlyRole) && self.readOnlyRole'}
                   - {rule: has(self.template) == has(oldSelf.template)}
                   - {rule: has(self.encoding) == has(oldSelf.encoding)}
                   - {rule: has(self.locale) == has(oldSelf.locale)}

@@ -66,7 +66,6 @@ spec:
                 items:
                   properties:
                     kind:
-                      default: SecretWithGenericString
                       enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
                       type: string
                     name: {maxLength: 253, minLength: 1, type: string}

@@ -164,7 +164,6 @@ spec:
                 items:
                   properties:
                     kind:
-                      default: SAML2Integration
                       enum: [SAML2Integration, ExternalOAuthIntegration, OAuthIntegrationForCustomClients, OAuthIntegrationForPartnerApplications]
                       type: string
                     name: {maxLength: 253, minLength: 1, type: string}

@@ -146,7 +146,7 @@ spec:
                     items:
                       properties:
                         accountIdentifier: {maxLength: 511, pattern: '^[A-Za-z0-9_]+\.[A-Za-z0-9_]+$', type: string}
-                        withFailover: {default: false, type: boolean}
+                        withFailover: {type: boolean}
                       required: [accountIdentifier]
                       type: object
                     maxItems: 100

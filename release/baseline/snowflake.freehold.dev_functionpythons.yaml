@@ -168,7 +168,6 @@ spec:
                     secretRef:
                       properties:
                         kind:
-                          default: SecretWithGenericString
                           enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}
@@ -192,7 +191,6 @@ spec:
                     stageRef:
                       properties:
                         kind:
-                          default: InternalStage
                           enum: [InternalStage, ExternalStage]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}

@@ -87,9 +87,9 @@ spec:
                     expression: {maxLength: 65536, type: string}
                     identity:
                       properties:
-                        increment: {default: 1, format: int64, type: integer}
+                        increment: {format: int64, type: integer}
                         order: {type: boolean}
-                        start: {default: 1, format: int64, type: integer}
+                        start: {format: int64, type: integer}
                       type: object
                       x-kubernetes-validations:
                       - {rule: '!has(self.increment) || self.increment != 0'}

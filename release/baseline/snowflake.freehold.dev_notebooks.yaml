@@ -165,7 +165,6 @@ spec:
                     secretRef:
                       properties:
                         kind:
-                          default: SecretWithGenericString
                           enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}

@@ -169,7 +169,6 @@ spec:
                     secretRef:
                       properties:
                         kind:
-                          default: SecretWithGenericString
                           enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}
@@ -193,7 +192,6 @@ spec:
                     stageRef:
                       properties:
                         kind:
-                          default: InternalStage
                           enum: [InternalStage, ExternalStage]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}

@@ -271,7 +271,6 @@ spec:
                     tableRef:
                       properties:
                         kind:
-                          default: Table
                           enum: [Table, View, DynamicTable, ExternalTable, IcebergTable, MaterializedView]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}

@@ -145,7 +145,6 @@ spec:
                     secretRef:
                       properties:
                         kind:
-                          default: SecretWithGenericString
                           enum: [SecretWithGenericString, SecretWithBasicAuthentication, SecretWithClientCredentials, SecretWithAuthorizationCodeGrant]
                           type: string
                         name: {maxLength: 253, minLength: 1, type: string}

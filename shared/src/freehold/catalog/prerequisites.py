@@ -100,7 +100,7 @@ def kind_prerequisites(kind: Kind, key: Key) -> Iterator[Prerequisite]:
     """Yield the role and the edition that a resource of a kind needs, whatever its spec is."""
     if kind.system_role:
         yield Prerequisite(key, Requirement.ACCOUNTADMIN, to_create=not kind.has_bindings)
-    if edition := EDITION_BY_TYPE.get(kind.object_type):
+    if edition := EDITION_BY_TYPE.get(kind.object_type) or EDITION_BY_TYPE.get(kind.securable):
         yield Prerequisite(key, edition)
 
 
@@ -146,7 +146,7 @@ def _of_resource(key: Key, spec: SnowflakeSpec, declared: Mapping[Key, Object]) 
         yield Prerequisite(key, Requirement.PRIVILEGE, privilege, to_create=privilege == kind.create_privilege)
     yield from kind_prerequisites(kind, key)
     for touched in request.touched:
-        if edition := EDITION_BY_TYPE.get(touched.type):
+        if touched.verb == "use" and (edition := EDITION_BY_TYPE.get(touched.type)):
             yield Prerequisite(key, edition)
     for attribute, requires in field_requirements(kind.spec).items():
         value = getattr(spec, attribute)

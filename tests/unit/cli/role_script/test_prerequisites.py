@@ -125,7 +125,7 @@ def test_warehouse_is_a_prerequisite_only_of_samples_that_run_a_query_or_python(
 
 
 def test_each_type_with_an_edition_has_a_kind() -> None:
-    assert EDITION_BY_TYPE.keys() <= {kind.object_type for kind in KINDS.values()}
+    assert EDITION_BY_TYPE.keys() <= {name for kind in KINDS.values() for name in (kind.object_type, kind.securable)}
 
 
 @pytest.mark.parametrize("reason", ["MissingPrivilege", "NotVisible", "ObserveOnly"])

@@ -182,7 +182,9 @@ def import_account(reader: Reader) -> None:
     assert ["USER", "JANE", "USAGE", "ROLE", "ACCOUNTADMIN"] in unmanaged
     assert "USER JANE  [RoleAccess data/analyst]" in reader.run(access)
     reader.run(back_out)
-    assert not [sent.text for sent in emulator.statements(since=since) if not sent.is_read_only]
+    received = [sent for sent in emulator.statements(since=since) if sent.user == "FREEHOLD"]
+    assert received
+    assert not [sent.text for sent in received if not sent.is_read_only]
 
     # The reader has backed out, and returns with step 5.
     reader.run(apply)

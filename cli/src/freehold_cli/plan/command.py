@@ -71,8 +71,8 @@ def plan_manifests(options: PlanOptions) -> None:
             console.warning(warning)
         _warn_of_skipped_kinds(files.manifests, offline=options.offline)
         if options.offline:
-            prerequisites = list_prerequisites(files.manifests)
-            plan = Plan(plan_offline(files.manifests), unknowns=[_OFFLINE], prerequisites=prerequisites)
+            entries = plan_offline(files.manifests)
+            plan = Plan(entries, unknowns=[_OFFLINE], prerequisites=list_prerequisites(files.manifests, entries))
         else:
             from freehold_cli.plan.online import plan_online  # noqa: PLC0415  # An offline plan needs no client.
 

@@ -46,9 +46,11 @@ def plan_offline(manifests: Sequence[Mapping[str, Any]]) -> list[PlanEntry]:
     return [*denials, *creations]
 
 
-def list_prerequisites(manifests: Sequence[Mapping[str, Any]]) -> list[Advice]:
-    """Return all prerequisites of the manifests. The GRANTs name the role of the install guide."""
-    declared = {manifest_key(manifest): Object(dict(manifest)) for manifest in manifests}
+def list_prerequisites(manifests: Sequence[Mapping[str, Any]], entries: Sequence[PlanEntry]) -> list[Advice]:
+    """Return all prerequisites of the manifests that are not denied. The GRANTs name the role of the install guide."""
+    denied = {entry.resource for entry in entries if entry.action is PlanAction.DENY}
+    resources = {manifest_key(manifest): Object(dict(manifest)) for manifest in manifests}
+    declared = {key: resource for key, resource in resources.items() if key not in denied}
     return advise(find_prerequisites(declared.values(), declared), DEFAULT_ROLE)
 
 

@@ -28,6 +28,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import touched_objects
 from freehold.snowflake.planner.diff import compared_detail_queries
 from freehold.snowflake.planner.role_script import build_account_grant, required_account_privileges
+from freehold.snowflake.planner.validation import validate_spec
 from freehold.snowflake.sql.remedies import ACCOUNTADMIN_REMEDY
 from freehold.snowflake.sql.requirements import EDITION_BY_TYPE, Requirement, field_requirements, needs_warehouse
 from freehold.snowflake.tenancy.allowlists import privileged_roles_in
@@ -91,6 +92,8 @@ def find_prerequisites(resources: Iterable[Object], declared: Mapping[Key, Objec
         elif resource.kind in KINDS:
             with suppress(ValidationError, InvalidName):
                 spec = resource.parsed(KINDS[resource.kind].spec)
+                if validate_spec(KINDS[resource.kind], spec):
+                    continue
                 own = dict.fromkeys(_of_resource(resource.key, spec, declared))
                 found += (replace(prerequisite, use_role=spec.use_role) for prerequisite in own)
     return found

@@ -49,7 +49,12 @@ def test_plain_kustomization_needs_no_program(
 ) -> None:
     monkeypatch.setenv("PATH", "")
     result = plan(option, write(tmp_path, PLAIN) + suffix)
-    assert result.stdout == '-- Database team/d\nCREATE DATABASE "D";\n'
+    assert result.stdout.splitlines() == [
+        "-- Database team/d",
+        'CREATE DATABASE "D";',
+        "-- Prerequisites:",
+        '-- * CREATE DATABASE for Database: GRANT CREATE DATABASE ON ACCOUNT TO ROLE "FREEHOLD"',
+    ]
     assert ("is built as with --kustomize" in result.stderr) is (option == "-f")
 
 

@@ -19,6 +19,7 @@ from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 
 DEFAULT_ROLE = "FREEHOLD"
 """Default name of the role in `freehold role-script`."""
+DEFAULT_REGISTRY_ROLE = "FREEHOLD_REGISTRY"
 DEFAULT_REPORT_ROLE = "FREEHOLD_REPORT"
 DEFAULT_REPORT = Path("freehold-report.html")
 
@@ -378,7 +379,7 @@ class RoleScriptOptions:
         typer.Option(metavar="DATABASE.SCHEMA", help="Print only the SQL that creates this schema as the registry."),
     ] = None
     registry_role: Annotated[str, typer.Option(metavar="ROLE", parser=parse_name, help="Role of the registry.")] = (
-        "FREEHOLD_REGISTRY"
+        DEFAULT_REGISTRY_ROLE
     )
     report: Annotated[
         bool, typer.Option("--report", help="Print only the SQL that creates a read-only role for freehold report.")

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from freehold.base.identifiers import qualified_as_needed
-from freehold.kube.errors import Forbidden
+from freehold.kube.errors import ApiError, Forbidden
 from freehold.snowflake.access.coverage import Coverage
 from freehold.snowflake.access.graph import Container, describe_container
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
@@ -17,6 +17,7 @@ from freehold_cli.access.container import ContainerAccess, read_container
 from freehold_cli.access.hierarchy import Heirs, read_reach, read_readers, sort_grants
 from freehold_cli.access.tree import Node, Styled
 from freehold_cli.access.tree_builder import TreeBuilder
+from freehold_cli.account.grant_listings import Listing
 from freehold_cli.account.grants import AccountGrants
 from freehold_cli.account.login.claims import read_owning_claims
 from freehold_cli.account.login.progress import show_progress
@@ -64,7 +65,7 @@ async def for_principal(login: Login, subject: Principal, *, expand: bool) -> An
     with show_progress() as progress:
         account = AccountGrants.of(login.reader, progress)
         reach = await read_reach(account, subject)
-    if f"grants to {subject}" in account.reader.hidden:
+    if account.reader.is_not_found(Listing.to(subject)):
         raise _not_found(login, str(subject))
     sources, grants = await _read_sources(login), sort_grants(reach.graph.grants)
     document = {
@@ -90,7 +91,7 @@ async def for_table(login: Login, name: tuple[str, ...], *, expand: bool) -> Ans
     with show_progress() as progress:
         account = AccountGrants.of(login.reader, progress)
         select, heirs = await read_readers(account, name)
-    if f"grants on {table}" in account.reader.hidden:
+    if account.reader.is_not_found(Listing.on(Grant("", "TABLE", name))):
         raise _not_found(login, table)
     sources, graph = await _read_sources(login), heirs.graph
     document = {
@@ -173,5 +174,7 @@ async def _read_sources(login: Login) -> _Sources:
         reason = "no cluster with Freehold was found; check --context"
     except Forbidden:
         reason = "you may not list claims; ask for the ClusterRole freehold-claims-view"
+    except ApiError as error:
+        reason = f"the claims cannot be listed: {error}"
     console.warning(f"the resources that select the grants are not shown, because {reason}")
     return _Sources(None)

@@ -15,11 +15,14 @@ from freehold.snowflake.access.graph import (
     select_on,
 )
 from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal, merge
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.grant import GRANTEE_TYPES, Grant, parse_row
 from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.access.hierarchy import build_graph, list_everyone, read_above, read_containers, walk
+from freehold_cli.account.gaps import Gap
+from freehold_cli.account.grant_listings import Listing
 from freehold_cli.account.grants import STEP, AccountGrants
 from freehold_cli.account.inventory import is_system_database
 
@@ -99,7 +102,7 @@ async def read_container(account: AccountGrants, container: Container) -> Contai
     """Read all grants of those who reach a container. Return None if it is hidden. Raises as `GrantReader` does."""
     parents = containers_of(container_grant(container))
     grants = await read_containers(account, (*parents, container))
-    if account.reader.hidden:
+    if account.reader.hidden or account.reader.absent:
         return None
     everyone, schemas = await list_everyone(account), [container]
     if not parents:
@@ -134,7 +137,7 @@ async def _read_below(account: AccountGrants, container: Container, start: Colle
         if grantee.type == "ACCOUNT":
             return []
         if grantee.type not in GRANTEE_TYPES:
-            account.reader.failed[f"grants to {grantee}"] = "this type of grantee is not read"
+            account.reader.failed[Listing.to(grantee)] = SnowflakeError("this type of grantee is not read")
             return []
         # A database role has privileges only in its own database.
         if grantee.type == "DATABASE ROLE" and grantee.parts[0] != container[0]:
@@ -146,7 +149,8 @@ async def _read_below(account: AccountGrants, container: Container, start: Colle
 
 async def _list_tables(account: AccountGrants, container: Container) -> list[Privilege]:
     if is_system_database(container[0]):
-        account.inventory.failures["TABLES"] = "Snowflake's own are not listed; use `freehold access table`"
+        cause = "Snowflake's own are not listed; use `freehold access table`"
+        account.inventory.failures["TABLES", container] = Gap("tables", cause)
         return []
     return [
         select_on(each.exact_type(listed), each.parts)

@@ -14,16 +14,21 @@ from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold_cli.account.gaps import Gap
-from freehold_cli.account.grant_listings import GrantReader
-from freehold_cli.account.inventory import Inventory, ListedObject, ListedType, Objects, is_system_database
+from freehold_cli.account.grant_listings import GrantReader, Listing
+from freehold_cli.account.inventory import (
+    PRIVATE_DATABASE_KINDS,
+    Inventory,
+    ListedObject,
+    ListedType,
+    Objects,
+    is_system_database,
+)
 from freehold_cli.account.reader import AccountReader, Progress
 from freehold_cli.account.selection import Selection
 
 STEP = "Reading grants"
 _CONTENTS = {"DATABASE": ("SCHEMA",), "SCHEMA": ("TABLE", "VIEW")}
 """The types whose grants are read by object if the listing of a grantee is cut."""
-_KINDS_WITHOUT_ROLES = ("APPLICATION", "PERSONAL DATABASE")
-"""The kinds in SHOW DATABASES that have no database roles. Each user of Workspaces has a personal database."""
 
 
 def is_shared_database(row: Row) -> bool:
@@ -42,9 +47,10 @@ class AccountGrants:
     progress: Progress
 
     @classmethod
-    def of(cls, account: AccountReader, progress: Progress) -> AccountGrants:
-        """Return an instance that has listed nothing yet."""
-        return cls(GrantReader(account.query, account.session.role), Inventory(account, progress), progress)
+    def of(cls, account: AccountReader, progress: Progress, inventory: Inventory | None = None) -> AccountGrants:
+        """Return an instance that has read no grants yet."""
+        inventory = inventory or Inventory(account, progress)
+        return cls(GrantReader(account.query, account.session.role, inventory), inventory, progress)
 
     @property
     def gaps(self) -> list[Gap]:
@@ -59,7 +65,7 @@ class AccountGrants:
             databases = [
                 each.parts
                 for each in await self.inventory.databases()
-                if each.parts[0] not in shared and each.row.get("kind") not in _KINDS_WITHOUT_ROLES
+                if each.parts[0] not in shared and each.row.get("kind") not in PRIVATE_DATABASE_KINDS
             ]
             selected = (each for each in databases if selection.has_database(*each) and not is_system_database(*each))
             listings = await self.progress.map(STEP, self._database_roles, selected)
@@ -90,15 +96,18 @@ class AccountGrants:
             *(each.parts[0] for each in await self.inventory.databases() if is_shared_database(each.row)),
         }
 
-    async def read(self, grantees: Sequence[Principal]) -> list[ListedGrant]:
-        """Return the grants to the grantees, and the grants of those that are roles."""
+    async def read(self, grantees: Sequence[Principal], *, by_object: bool = True) -> list[ListedGrant]:
+        """Return the grants to the grantees, and the grants of those that are roles.
+
+        With `by_object`, a listing that is cut is continued on the objects. It remains a gap.
+        """
         listings = await self.progress.map(STEP, self.reader.grants_to, grantees)
         members = await self.progress.map(STEP, self.reader.members_of, (each for each in grantees if each.is_role))
         # The grantee's own listing has the grant option, and SHOW GRANTS OF does not.
         complete = set(grantees) - self.reader.incomplete
         grants = [each for listing in listings for each in listing]
         added = [each for listing in members for each in listing if each.grantee not in complete]
-        added += await self._read_by_object() if self.reader.cut else ()
+        added += await self._read_by_object() if self.reader.cut and by_object else ()
         return with_imported_privileges(merge((*grants, *added)), await self.shared_databases())
 
     async def _read_by_object(self) -> list[ListedGrant]:
@@ -132,17 +141,23 @@ class AccountGrants:
         databases = sorted({grant.parts[:1] for _, grant in futures})
         types = sorted({grant.type for _, grant in futures if SECURABLES[grant.type].supports_all} | {"SCHEMA"})
         objects, skipped, external = {}, {}, set[Name]()
+        unread = set[str]()
         if futures:
             for keyword in types:
                 listed, scope = _listed_type(keyword), ObjectScope(SECURABLES[keyword], ())
                 rows = await self._list(listed, databases if by_database else [()])
-                if listed.keywords not in self.inventory.failures:
+                unread.update(database[0] for database in databases if self.inventory.has_gap(listed, database))
+                if listed.keywords not in self.inventory.unavailable:
                     objects[keyword] = {each.name for each in rows if scope.applies_to(each.row)}
                     skipped[keyword] = {each.name for each in rows} - objects[keyword]
                 if keyword == "STAGE":
                     external = {each.name for each in rows if str(each.row.get("type")).startswith("EXTERNAL")}
         inventory = entries.Inventory(objects, skipped, external)
-        return Objects(inventory, await self._without_future_grants(futures, inventory))
+        without_future_grants = await self._without_future_grants(futures, inventory)
+        for schema in inventory.objects.get("SCHEMA", ()):
+            if Listing.futures_in(schema.parts) in self.reader.failed:
+                unread.add(schema.parts[0])
+        return Objects(inventory, without_future_grants, unread)
 
     async def _list(self, listed: ListedType, containers: Sequence[tuple[str, ...]]) -> list[ListedObject]:
         listings = await self.progress.map(STEP, lambda each: self.inventory.objects(listed, each), containers)
@@ -172,4 +187,4 @@ def _listed_type(keyword: str) -> ListedType:
     plural = SECURABLES[keyword].plural
     listed = (ListedType.of(each) for each in KINDS.values() if not each.has_bindings and each.securable == keyword)
     matching = (each for each in listed if each.keywords.removeprefix("USER ") == plural)
-    return next(matching, ListedType(plural, Scope.SCHEMA))
+    return next(matching, ListedType(plural, Scope.SCHEMA, is_optional=True))

@@ -1,7 +1,8 @@
 """The objects of an account, listed with as few statements as possible.
 
-A type is listed for the whole account first. SHOW returns at most 10,000 rows, so a longer list is read by database,
-then by schema, and then in pages. Source: "Usage notes" of SHOW TABLES in the Snowflake SQL reference.
+A type is listed for the whole account first. A listing that times out or is cut is split: it is read by database, then
+by schema, and then in pages. SHOW returns at most 10,000 rows. Source: "Usage notes" of SHOW TABLES in the Snowflake
+SQL reference.
 """
 
 from __future__ import annotations
@@ -9,40 +10,62 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 
 from freehold.api.resource import plural
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, unquote
 from freehold.base.identity import Name
 from freehold.base.sql import Sql
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.base.text import format_names
+from freehold.snowflake.access.listed_grant import ListedGrant
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import STATEMENT_TIMED_OUT, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT, ShowScope
 from freehold.snowflake.grants import entries
+from freehold.snowflake.grants.grant import CONTAINER_TYPES
 from freehold.snowflake.grants.object_scope import subtypes_of
-from freehold.snowflake.kinds.registry import kind_of
+from freehold.snowflake.kinds.registry import OBJECT_TYPES, kind_of
 from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.observation import Observation, Row, parse_argument_types
 from freehold.snowflake.sql.securables import Scope
-from freehold_cli.account.gaps import Gap
-from freehold_cli.account.reader import AccountReader, Progress
+from freehold_cli.account.gaps import Gap, is_refusal, is_withdrawn, raise_if_login_lost
+from freehold_cli.account.reader import TAG, AccountReader, Progress
 
 TOO_MANY_ROWS = frozenset({90153, 90201})
 """The error numbers of a SHOW that exceeds the row limit."""
 _STEP = "Listing objects"
 
+_MAX_FAILED_PARTS = 3
+"""The databases or schemas in a row that may fail before the rest of a split listing is given up."""
+_PARTS_AT_ONCE = 32
+_ALWAYS_LISTED = frozenset({"DATABASE", "SCHEMA", "ROLE", "USER"})
+"""The types of which SHOW lists every object for a role that sees all objects."""
+
 _SYSTEM_DATABASES = frozenset({"SNOWFLAKE", "SNOWFLAKE_SAMPLE_DATA", "SNOWFLAKE_LEARNING_DB"})
 _SYSTEM_SCHEMA = "INFORMATION_SCHEMA"
+PRIVATE_DATABASE_KINDS = ("APPLICATION", "PERSONAL DATABASE")
+"""The kinds in SHOW DATABASES that hide their contents and have no database roles. Each user of Workspaces has a
+personal database.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class ListedType:
-    """A SHOW command. `keywords` follow SHOW, and `database_column` is empty if the rows do not name their database."""
+    """A SHOW command.
+
+    Attributes:
+        keywords: The words that follow SHOW.
+        database_column: Empty if the rows do not name their database.
+        is_optional: No kind manages the type. It is no gap if the account does not know the command, or refuses it.
+    """
 
     keywords: str
     scope: Scope
     paginated: bool = False
     database_column: str = "database_name"
     has_signature: bool = False
+    is_optional: bool = False
 
     @classmethod
     def of(cls, kind: Kind) -> ListedType:
@@ -74,24 +97,46 @@ class ListedObject:
         return next(iter(subtypes_of(self.row)), listed)
 
 
+@dataclass(frozen=True, slots=True)
+class _Listing:
+    """The objects that were read. `has_failed` means that neither the statement nor one of its parts succeeded."""
+
+    objects: Sequence[ListedObject] = ()
+    has_failed: bool = False
+
+
 class Inventory:
     """Lists each type once. Built-in functions, INFORMATION_SCHEMA and the contents of system databases are omitted.
 
+    All methods raise LoginFailed if the login is lost.
+
     Attributes:
-        failures: The reason for each listing that failed or is incomplete, by the keywords of its type. The rows that
-            could be read are still returned.
+        failures: The gap of each listing that is incomplete, by the keywords of its type and its container. The rows
+            that could be read are still returned.
+        unavailable: The keywords of the optional types that cannot be listed.
     """
 
     def __init__(self, reader: AccountReader, progress: Progress) -> None:
         self._reader = reader
         self._progress = progress
-        self._listings: dict[tuple[ListedType, tuple[str, ...]], asyncio.Task[list[ListedObject]]] = {}
-        self.failures: dict[str, str] = {}
+        self._listings: dict[tuple[ListedType, tuple[str, ...]], asyncio.Task[_Listing]] = {}
+        self._listed: dict[tuple[str, Name], ListedObject] = {}
+        self._dropped: set[tuple[str, tuple[str, ...]]] = set()
+        self.failures: dict[tuple[str, tuple[str, ...]], Gap] = {}
+        self.unavailable: set[str] = set()
 
     @property
     def gaps(self) -> list[Gap]:
         """The `failures`, sorted."""
-        return [Gap(keywords.lower(), reason) for keywords, reason in sorted(self.failures.items())]
+        return sorted(self.failures.values())
+
+    def has_gap(self, listed: Kind | ListedType, within: tuple[str, ...] = ()) -> bool:
+        """Return True if the listings so far may lack an object of a type, anywhere or `within` a container."""
+        wanted = _as_listed_type(listed).keywords
+        return any(
+            keywords == wanted and container[: len(within)] == within[: len(container)]
+            for keywords, container in self.failures
+        )
 
     async def databases(self) -> Sequence[ListedObject]:
         """Return all databases, including shared ones and those of the system."""
@@ -105,54 +150,109 @@ class Inventory:
         """Return what the SHOW of a kind lists in the account, or `within` a database or schema, sorted by name.
 
         The result includes the objects of other kinds that this SHOW lists, such as dynamic tables among tables.
-
-        Raises:
-            SnowflakeError: The login failed, or Snowflake is unavailable.
         """
-        key = listed if isinstance(listed, ListedType) else ListedType.of(listed), within
-        if key not in self._listings:
-            self._listings[key] = asyncio.create_task(self._list(*key))
-        return await self._listings[key]
+        return (await self._listing(_as_listed_type(listed), within)).objects
 
-    async def _list(self, listed: ListedType, within: tuple[str, ...]) -> list[ListedObject]:
-        is_innermost = len(within) == listed.scope.value - 1
-        if not (is_innermost or within or listed.database_column):
-            return await self._list_each_container(listed, within)
+    # --- Listing ---
+
+    async def _listing(self, listed: ListedType, within: tuple[str, ...]) -> _Listing:
+        if (listed, within) not in self._listings:
+            self._listings[listed, within] = asyncio.create_task(self._list(listed, within))
+        return await self._listings[listed, within]
+
+    async def _list(self, listed: ListedType, within: tuple[str, ...]) -> _Listing:
+        subject = _describe(listed, within)
+        if not (_is_innermost(listed, within) or within or listed.database_column):
+            return await self._split(
+                listed, within, Gap(subject, "the databases are not known", needs_privileges=False)
+            )
         try:
-            rows = await self._read(listed, within, paginated=is_innermost and listed.paginated)
+            rows = await self._read(listed, within)
         except SnowflakeError as error:
-            if not error.is_rejection:
-                raise
-            if not is_innermost and (error.number in TOO_MANY_ROWS or await self._needs_database(listed, within)):
-                return await self._list_each_container(listed, within)
-            self._fail(listed, within, str(error))
-            return []
-        if len(rows) == SHOW_ROW_LIMIT and not (is_innermost and listed.paginated):
-            if not is_innermost:
-                return await self._list_each_container(listed, within)
-            self._fail(listed, within, f"SHOW returned only the first {SHOW_ROW_LIMIT:,} rows")
+            return await self._recover(listed, within, error)
         objects, all_recognized = _parse_rows(listed, within, rows)
-        if not all_recognized:
-            if not is_innermost:
-                return await self._list_each_container(listed, within)
-            self._fail(listed, within, "a row is not recognized")
-        return objects
+        problem = "" if all_recognized else "a row is not recognized"
+        if len(rows) == SHOW_ROW_LIMIT and not (_is_innermost(listed, within) and listed.paginated):
+            problem = f"it returned only the first {SHOW_ROW_LIMIT:,} rows"
+        if problem:
+            gap = Gap(subject, problem, str(_build_show(listed, within)), needs_privileges=False)
+            if not _is_innermost(listed, within):
+                return await self._split(listed, within, gap)
+            self.failures[listed.keywords, within] = gap
+        self._listed.update(((listed.keywords, found.name), found) for found in objects)
+        return _Listing(objects)
 
-    async def _needs_database(self, listed: ListedType, within: tuple[str, ...]) -> bool:
-        """Return True if a type that cannot be listed for the account can be listed for a database."""
-        databases = () if within else await self.databases()
-        if first := next((each.parts for each in databases if each.parts[0] not in _SYSTEM_DATABASES), None):
-            await self.objects(listed, first)
-        return first is not None and listed.keywords not in self.failures
+    async def _recover(self, listed: ListedType, within: tuple[str, ...], error: SnowflakeError) -> _Listing:
+        """Return the result of a listing whose statement has failed, and record its gap if it has one."""
+        gap = Gap.of(_describe(listed, within), error)
+        if await self._may_list_parts(listed, within, error):
+            return await self._split(listed, within, gap)
+        if error.error_class is ErrorClass.UNSUPPORTED or is_withdrawn(error):
+            # The edition lacks the type, or the database is empty.
+            return _Listing()
+        if is_refusal(error) and within and await self._is_foreign_or_dropped(within):
+            return _Listing()
+        if listed.is_optional and (is_refusal(error) or error.error_class is ErrorClass.SYNTAX):
+            self.unavailable.add(listed.keywords)
+            return _Listing()
+        self.failures[listed.keywords, within] = gap
+        return _Listing(has_failed=not gap.needs_privileges)
 
-    async def _list_each_container(self, listed: ListedType, within: tuple[str, ...]) -> list[ListedObject]:
-        containers = await (self.schemas(within) if within else self.databases())
-        names = [each.parts for each in containers if each.parts[0] not in _SYSTEM_DATABASES]
-        listings = await self._progress.map(_STEP, lambda each: self.objects(listed, each), names)
-        return [each for listing in listings for each in listing]
+    async def _is_foreign_or_dropped(self, container: tuple[str, ...]) -> bool:
+        """Return True for a container that is gone, or that is private to a user or an application."""
+        database = self._listed.get(("DATABASES", Name(container[:1])))
+        if database and database.row.get("kind") in PRIVATE_DATABASE_KINDS:
+            return True
+        return await self.has_vanished(CONTAINER_TYPES[len(container)], Name(container))
 
-    async def _read(self, listed: ListedType, within: tuple[str, ...], *, paginated: bool) -> list[Row]:
-        scope, last = ShowScope(_build_show(listed, within), paginated=paginated), None
+    async def _may_list_parts(self, listed: ListedType, within: tuple[str, ...], error: SnowflakeError) -> bool:
+        """Return True if a listing is too large, or if its type can be listed for a database and not the account."""
+        if _is_innermost(listed, within):
+            return False
+        if error.number in (*TOO_MANY_ROWS, STATEMENT_TIMED_OUT):
+            return True
+        return error.is_rejection and not within and await self._can_list_database(listed)
+
+    async def _can_list_database(self, listed: ListedType) -> bool:
+        for database in await self.databases():
+            if not is_local_database(database):
+                continue
+            try:
+                await self._read(listed, database.parts)
+            except SnowflakeError as error:
+                raise_if_login_lost(error)
+                if is_refusal(error) and await self.has_vanished("DATABASE", database.name):
+                    continue
+                return False
+            return True
+        return False
+
+    async def _split(self, listed: ListedType, within: tuple[str, ...], gap: Gap) -> _Listing:
+        """List each database or schema of a container, until three in a row fail. `gap` is that of the whole.
+
+        Each failure may take the whole statement timeout, so only three parts are sent at first and after a failure.
+        """
+        parts = await self._listing(_as_listed_type(kind_of(CONTAINER_TYPES[len(within) + 1])), within)
+        pending = [part.parts for part in parts.objects if not is_system_database(part.parts[0])]
+        if self.has_gap(kind_of(CONTAINER_TYPES[len(within) + 1]), within):
+            self.failures[listed.keywords, within] = gap
+        listings: list[_Listing] = []
+        size = _MAX_FAILED_PARTS
+        while pending and not _ends_with_failures(listings):
+            latest = await self._progress.map(_STEP, partial(self._listing, listed), pending[:size])
+            listings += latest
+            pending = pending[size:]
+            size = _MAX_FAILED_PARTS if any(listing.has_failed for listing in latest) else _PARTS_AT_ONCE
+        if pending:
+            subject = f"{listed.keywords.lower()} in {format_names(list(map(qualified_as_needed, pending)))}"
+            cause = f"{gap.cause.rstrip('.')}, and then {_MAX_FAILED_PARTS} of its parts failed in a row"
+            self.failures[listed.keywords, within] = Gap(subject, cause, gap.statement, needs_privileges=False)
+        has_failed = all(listing.has_failed for listing in listings) if listings else parts.has_failed
+        return _Listing([found for listing in listings for found in listing.objects], has_failed)
+
+    async def _read(self, listed: ListedType, within: tuple[str, ...]) -> list[Row]:
+        scope = ShowScope(_build_show(listed, within), paginated=listed.paginated and _is_innermost(listed, within))
+        last = None
         rows: list[Row] = []
         while True:
             page = await self._reader.query(scope.page_query(last))
@@ -161,15 +261,86 @@ class Inventory:
                 return rows
             last = str(page[-1].get("name"))
 
-    def _fail(self, listed: ListedType, within: tuple[str, ...], reason: str) -> None:
-        message = f"{reason} (in {qualified_as_needed(within)})" if within else reason
-        # Listings end in any order, and the result must not depend on it.
-        self.failures[listed.keywords] = min(message, self.failures.get(listed.keywords, message))
+    # --- Objects that are dropped during the command ---
+
+    async def has_vanished(self, object_type: str, name: Name) -> bool:
+        """Return True if an object that could not be read has been dropped or replaced, as a CI job does.
+
+        Snowflake has the same error for a missing object and a hidden one, so the object is listed again. If that is
+        not possible, its container decides.
+        """
+        if self.is_dropped(object_type, name.parts):
+            return True
+        try:
+            exists = await self._still_exists(object_type, name)
+        except SnowflakeError as error:
+            raise_if_login_lost(error)
+            exists = None
+        if exists is None:
+            container = name.parts[:-1]
+            return bool(container) and await self.has_vanished(CONTAINER_TYPES[len(container)], Name(container))
+        if not exists:
+            self._dropped.add((object_type, name.parts))
+        return not exists
+
+    async def _still_exists(self, object_type: str, name: Name) -> bool | None:
+        """Return None if a missing row would prove nothing, because the role may never have seen the object."""
+        if object_type not in OBJECT_TYPES:
+            return None
+        kind, reader = kind_of(object_type), self._reader
+        earlier = self._listed.get((ListedType.of(kind).keywords, name))
+        if earlier is None and object_type not in _ALWAYS_LISTED:
+            return None
+        if earlier is None and not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
+            return None
+        rows = await reader.query(kind.build_show(kind.target_for(name)))
+        times = [row.get("created_on") for row in rows if row.get("name") == name.parts[-1]]
+        if len(rows) == SHOW_ROW_LIMIT:
+            return None
+        return earlier.row.get("created_on") in times if earlier else bool(times)
+
+    def is_dropped(self, object_type: str, parts: tuple[str, ...]) -> bool:
+        """Return True if `has_vanished` has found that an object or one of its containers is gone."""
+        return (object_type, parts) in self._dropped or self._is_dropped_container(parts[:-1])
+
+    def is_dropped_grant(self, listed: ListedGrant) -> bool:
+        """Return True if the grantee or the object of a grant `is_dropped`."""
+        grant = listed.grant
+        if self.is_dropped(*listed.grantee):
+            return True
+        return self._is_dropped_container(grant.parts) if grant.future else self.is_dropped(grant.type, grant.parts)
+
+    def _is_dropped_container(self, parts: tuple[str, ...]) -> bool:
+        return ("DATABASE", parts[:1]) in self._dropped or ("SCHEMA", parts[:2]) in self._dropped
+
+
+def _as_listed_type(listed: Kind | ListedType) -> ListedType:
+    return listed if isinstance(listed, ListedType) else ListedType.of(listed)
+
+
+def _is_innermost(listed: ListedType, within: tuple[str, ...]) -> bool:
+    return len(within) == listed.scope.value - 1
+
+
+def _describe(listed: ListedType, within: tuple[str, ...]) -> str:
+    types = listed.keywords.lower()
+    return f"{types} in {qualified_as_needed(within)}" if within else types
+
+
+def _ends_with_failures(listings: Sequence[_Listing]) -> bool:
+    return sum(listing.has_failed for listing in listings[-_MAX_FAILED_PARTS:]) == _MAX_FAILED_PARTS
 
 
 def is_system_database(name: str) -> bool:
     """Return True for a database that Snowflake provides in every account."""
     return name in _SYSTEM_DATABASES
+
+
+def is_local_database(database: ListedObject) -> bool:
+    """Return False if a share, a primary database, an application or a user provides the contents of a database."""
+    row = database.row
+    is_standard = row.get("kind", "STANDARD") == "STANDARD"
+    return is_standard and not (row.get("origin") or is_system_database(database.parts[0]))
 
 
 def _is_in_system_container(parts: tuple[str, ...]) -> bool:
@@ -215,10 +386,12 @@ class Objects:
     """The facts about an account that decide whether a pattern is exact.
 
     Attributes:
-        inventory: It has only types that were listed completely. No pattern is written for another type.
+        inventory: It lacks the types that cannot be listed. No pattern is written for them.
         without_future_grants: Each type and schema for which no role has a future grant on the schema. Only there does
             a future grant on the database apply ("Considerations" for future grants in the Snowflake documentation).
+        unread_databases: The databases for which these facts are incomplete, because a listing has failed.
     """
 
     inventory: entries.Inventory = field(default_factory=entries.Inventory)
     without_future_grants: Collection[tuple[str, entries.Parts]] = frozenset()
+    unread_databases: Collection[str] = frozenset()

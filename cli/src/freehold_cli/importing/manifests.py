@@ -93,6 +93,7 @@ class Folder:
         result: The input, in which each resource that was not written is a skipped object instead.
         secrets: The keys of each Secret that the resources refer to.
         requirements_path: The file that ends with the requirements.
+        names: The kind and the name of each manifest, such as `Database sales`.
     """
 
     files: Mapping[str, str]
@@ -100,6 +101,7 @@ class Folder:
     requirements: Requirements
     secrets: Mapping[str, tuple[str, ...]]
     requirements_path: str
+    names: frozenset[str]
 
 
 @dataclass(frozen=True)
@@ -149,6 +151,7 @@ def render_folder(result: ImportResult, options: RenderOptions) -> Folder:
         needs,
         {name: tuple(sorted(keys)) for name, keys in sorted(secrets.items())},
         requirements_path,
+        frozenset(f"{node.kind.name} {node.name}" for node in nodes),
     )
 
 

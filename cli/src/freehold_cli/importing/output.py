@@ -11,11 +11,12 @@ from __future__ import annotations
 import re
 import shlex
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from itertools import accumulate
 from pathlib import Path
+from typing import Any
 
 import typer
 
@@ -24,6 +25,7 @@ from freehold.base.text import format_names, pluralize
 from freehold.kube.objects import Key
 from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold_cli import console
+from freehold_cli.account.gaps import Gap
 from freehold_cli.importing.folder import FolderError, check_folder, displaced_files, write_folder
 from freehold_cli.importing.manifests import KUSTOMIZATION, Folder, RenderOptions, render_folder
 from freehold_cli.importing.requirements import summarize
@@ -66,7 +68,7 @@ class Output:
         folder = render_folder(result, rendering)
         if folder.files:
             with _reporting_errors(options.out):
-                self._keep_manifests(installation.applied, folder.files)
+                self._keep_manifests(installation.applied, folder)
                 edited = write_folder(options.out, folder.files, overwrite=options.overwrite)
             for path in edited:
                 console.warning(
@@ -75,24 +77,36 @@ class Output:
         _print_summary(folder, options.out, installation)
         exit_on_failures(folder.result)
 
-    def _keep_manifests(self, applied: Collection[Key], paths: Collection[str]) -> None:
-        """Raise FolderError if writing `paths` would lose the manifest of an applied resource."""
-        out, names, lost = self.options.out, {(each.kind, each.name) for each in applied}, set[str]()
-        if not names:
+    def _keep_manifests(self, applied: Collection[Key], folder: Folder) -> None:
+        """Raise FolderError if the folder would lose the manifest of an applied resource, or any because of a gap.
+
+        A GitOps tool would delete that resource.
+        """
+        out, gaps = self.options.out, folder.result.not_visible
+        if not (applied or gaps):
             return
-        for file in displaced_files(out, paths):
-            if file.name == KUSTOMIZATION:
-                documents, _ = read_documents((), [out])
-            else:
-                documents, _ = read_documents([file])
-            with suppress(LookupError, TypeError):  # not a manifest
-                found = ((each["kind"], each["metadata"]["name"]) for each in documents)
-                lost.update(" ".join(each) for each in found if each in names)
-        if lost:
+        earlier = set[str]()
+        for file in displaced_files(out, folder.files):
+            documents, _ = read_documents((), [out]) if file.name == KUSTOMIZATION else read_documents([file])
+            earlier.update(_manifest_names(documents))
+        if lost := earlier.intersection(f"{key.kind} {key.name}" for key in applied):
             raise FolderError(
                 f"--overwrite would remove the manifests of applied resources from {out}, because claimed objects are "
                 f"not imported again: {format_names(sorted(lost))}; choose another --out for the new objects"
             )
+        if gaps and (lost := earlier.difference(folder.names)):
+            _print_gaps(gaps)
+            raise FolderError(
+                f"the import is incomplete, and --overwrite would remove these manifests from {out}: "
+                f"{format_names(sorted(lost))}; run the command again, or choose another --out"
+            )
+
+
+def _manifest_names(documents: Iterable[Any]) -> Iterator[str]:
+    """Yield the kind and the name of each document that is a manifest."""
+    for document in documents:
+        with suppress(LookupError, TypeError):
+            yield f"{document['kind']} {document['metadata']['name']}"
 
 
 def check_names(namespace: str | None, provider_config: str | None) -> None:
@@ -106,9 +120,13 @@ def check_names(namespace: str | None, provider_config: str | None) -> None:
 
 
 def exit_on_failures(result: ImportResult) -> None:
-    """List everything that could not be converted, and exit with 1 if there is any, or if anything is not visible."""
+    """List everything that could not be converted, and exit with 1 if there is any, or if there is a gap."""
     for each in sorted(set(result.failures), key=lambda each: (each.source, each.reason)):
         console.error(f"{each.source}: {each.reason}")
+    if not all(gap.needs_privileges for gap in result.not_visible):
+        raise console.fail(
+            "the import is incomplete, because a read has failed; run the command again, or select fewer objects"
+        )
     if result.not_visible:
         raise console.fail(f"the import is incomplete, because not everything is visible; {PREFLIGHT_ADVICE}")
     if result.failures:
@@ -143,10 +161,7 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         _print_counts("\nTypes without a kind:", "TYPE", result.types_without_kind)
     if result.not_shown:
         _print_not_shown(result.not_shown)
-    if result.not_visible:
-        console.print_heading(f"\nNot visible to the role ({len(set(result.not_visible)):,}):")
-        for phrase in sorted({str(gap) for gap in result.not_visible}):
-            typer.echo(console.escape_unprintable(phrase))
+    _print_gaps(result.not_visible)
     if folder.secrets:
         console.print_heading("\nCreate these Secrets with the current values:")
         console.print_table(("SECRET", "KEYS"), [(name, ", ".join(keys)) for name, keys in folder.secrets.items()])
@@ -167,6 +182,14 @@ def _print_not_shown(not_shown: Sequence[NotShown]) -> None:
     console.print_heading("\nSnowflake does not show these properties. Declare them for the objects that have them:")
     rows = [(name, f"{len(objects):,}", _examples(sorted(objects))) for name, objects in sorted(sources.items())]
     console.print_table(("PROPERTY", "COUNT", "EXAMPLES"), rows)
+
+
+def _print_gaps(gaps: Collection[Gap]) -> None:
+    for title, needs_privileges in (("Not visible to the role", True), ("Could not be read", False)):
+        if phrases := sorted({str(gap) for gap in gaps if gap.needs_privileges is needs_privileges}):
+            console.print_heading(f"\n{title} ({len(phrases):,}):")
+            for phrase in phrases:
+                typer.echo(console.escape_unprintable(phrase))
 
 
 def _examples(sources: Sequence[str]) -> str:

@@ -88,7 +88,7 @@ class ImportResult:
 
     Attributes:
         types_without_kind: The type of each object that no kind manages. A type that is repeated is counted.
-        not_visible: Everything that the role could not list or describe. It sets the exit code.
+        not_visible: The gaps. They set the exit code, and the resources that depend on them are left out.
     """
 
     resources: tuple[ImportedResource, ...] = ()

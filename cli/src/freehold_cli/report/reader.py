@@ -7,6 +7,7 @@ Objects are listed for the whole account.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
@@ -14,22 +15,33 @@ from freehold.base.clock import utc_now
 from freehold.base.text import format_names, pluralize
 from freehold.snowflake.access.graph import is_provided_role
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal, with_imported_privileges
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.role_script import REPORT_PRIVILEGES
-from freehold_cli.account.gaps import merge_by_cause
+from freehold_cli.account.gaps import Gap, Topic, merge_by_cause
 from freehold_cli.account.grants import STEP, AccountGrants
 from freehold_cli.account.inventory import Inventory, ListedObject
 from freehold_cli.account.login.session import Login
 from freehold_cli.account.reader import TAG, AccountReader, Progress
 from freehold_cli.account.selection import Selection
-from freehold_cli.report.declarations import with_declarations
+from freehold_cli.report.declarations import S, with_declarations
 from freehold_cli.report.snapshot import Securable, Snapshot, User, UserDetails, build_graph
 
 _OBJECT_TYPES = ("WAREHOUSE", "DATABASE", "SCHEMA", "TABLE", "VIEW")
 _UNSHARED_KINDS = ("APPLICATION", "APPLICATION PACKAGE", "PERSONAL DATABASE")
 """The kinds in SHOW DATABASES that cannot be granted to a share."""
+_TOPICS = {
+    "USERS": (Topic.USERS, Topic.USER_PRIVILEGES),
+    "ROLES": (Topic.ROLES, Topic.PUBLIC_PRIVILEGES),
+    "DATABASES": (Topic.ROLES, Topic.OBJECTS),
+    "DATABASE ROLES": (Topic.ROLES,),
+    "APPLICATIONS": (Topic.PRIVILEGES,),
+}
+"""The topics that depend on a listing of objects, by its keywords. Only `Topic.OBJECTS` depends on the others."""
+_ALL_BUT_USERS = frozenset(Topic) - {Topic.USERS}
+"""Every role sees the names of all users."""
 _LIMITS = (
     "The report shows privileges. Masking, row access, network and authentication policies may restrict them.",
     "A view or procedure can expose a table to roles that have no privilege on that table.",
@@ -39,10 +51,10 @@ _LIMITS = (
 
 
 async def read_snapshot(login: Login, progress: Progress) -> Snapshot:
-    """Read the account, and the cluster if there is one. A listing that is cut or refused makes the result incomplete.
+    """Read the account, and the cluster if there is one. A listing that is cut or fails makes the result incomplete.
 
     Raises:
-        SnowflakeError: The login failed, or Snowflake is unavailable.
+        LoginFailed: The login is lost.
     """
     session, taken_at = login.reader.session, utc_now().replace(microsecond=0)
     account = AccountGrants.of(login.reader, progress)
@@ -54,6 +66,9 @@ async def read_snapshot(login: Login, progress: Progress) -> Snapshot:
     grants = await _read_grants(account, grantees, shares)
     applications = [_describe("APPLICATION", each) for each in await account.applications()]
     roles = (*await _describe_roles(inventory, grantees), *_describe_shares(shares, grants), *applications)
+    grants = [listed for listed in grants if not inventory.is_dropped_grant(listed)]
+    users = _without_dropped(inventory, users)
+    roles = _without_dropped(inventory, roles)
     snapshot = Snapshot(
         account=session.name,
         account_key=session.key,
@@ -62,12 +77,11 @@ async def read_snapshot(login: Login, progress: Progress) -> Snapshot:
         login_role=session.role,
         users=users,
         roles=roles,
-        objects=objects,
+        objects=_without_dropped(inventory, objects),
         graph=build_graph(grants, users, roles, await account.shared_databases()),
-        incomplete=await _describe_gaps(login.reader, account, users),
         limits=_LIMITS,
     )
-    return await with_declarations(snapshot, login, account)
+    return await _with_gaps(await with_declarations(snapshot, login, account), login.reader, account)
 
 
 # --- Objects ---
@@ -89,6 +103,11 @@ async def _describe_roles(inventory: Inventory, grantees: Sequence[Principal]) -
     for container, role_type in sorted({(each.parts[:-1], each.type) for each in grantees if each.is_role}):
         roles += [_describe(role_type, each) for each in await inventory.objects(kind_of(role_type), container)]
     return roles
+
+
+def _without_dropped(inventory: Inventory, securables: Sequence[S]) -> tuple[S, ...]:
+    """Leave out the objects that were dropped before their grants were read. A role would seem to have no members."""
+    return tuple(securable for securable in securables if not inventory.is_dropped(securable.type, securable.parts))
 
 
 def _describe(object_type: str, listed: ListedObject) -> Securable:
@@ -163,32 +182,41 @@ async def _read_grants(
 # --- Gaps ---
 
 
-async def _describe_gaps(reader: AccountReader, account: AccountGrants, users: Sequence[User]) -> tuple[str, ...]:
+async def _with_gaps(snapshot: Snapshot, reader: AccountReader, account: AccountGrants) -> Snapshot:
     role = reader.session.role
-    gaps = []
-    if missing := await _describe_missing_privileges(reader):
-        gaps.append(missing)
-    if hidden := [each.name for each in users if each.details is None]:
-        gaps.append(
+    gaps = account.gaps
+    sentences = []
+    unread = account.reader.unread
+    for keywords, _ in account.inventory.failures:
+        unread.update(_TOPICS.get(keywords, (Topic.OBJECTS,)))
+    try:
+        if missing := await _find_missing_privileges(reader):
+            sentences.append(missing[0])
+            unread.update(missing[1])
+    except SnowflakeError as error:
+        gaps.append(Gap.of(f"privileges of role {role}, without which Snowflake leaves out rows", error))
+        unread.update(_ALL_BUT_USERS)
+    if hidden := [each.name for each in snapshot.users if each.details is None]:
+        sentences.append(
             f"Role {role} cannot see the state, the authentication and the last login of "
             f"{pluralize(len(hidden), 'user')}: {format_names(hidden)}."
         )
-    gaps += (f"Could not read all {str(gap).rstrip('.')}." for gap in merge_by_cause(account.gaps))
-    return tuple(gaps)
+    sentences += (f"Could not read all {str(gap).rstrip('.')}." for gap in merge_by_cause(gaps))
+    return replace(snapshot, incomplete=tuple(sentences), unread=tuple(sorted(unread)))
 
 
-async def _describe_missing_privileges(reader: AccountReader) -> str:
-    """Return the sentence on the rows that Snowflake hides from the role, or an empty string if it hides none."""
+async def _find_missing_privileges(reader: AccountReader) -> tuple[str, frozenset[Topic]] | None:
+    """Return the sentence on the rows that Snowflake hides from the role, with their topics. None if it hides none."""
     has_any = partial(reader.snowflake.has_account_privilege, reader.settings, tag=TAG)
     if await has_any({"MANAGE GRANTS"}):
-        return ""
+        return None
     role = reader.session.role
     if missing := [privilege for privilege in REPORT_PRIVILEGES if not await has_any({privilege})]:
         return (
             f"Role {role} lacks {format_names(missing)}, so Snowflake may leave out roles, objects and grants without "
             "an error. Use --login-role with the role from `freehold role-script --report`."
-        )
+        ), _ALL_BUT_USERS
     return (
         f"Role {role} cannot see privileges that are granted directly to users. To include them, use --login-role "
         "with a role that has MANAGE GRANTS, such as SECURITYADMIN."
-    )
+    ), frozenset({Topic.USER_PRIVILEGES})

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -12,6 +12,7 @@ from freehold.snowflake.access.graph import AccessGraph, Privilege
 from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
+from freehold_cli.account.gaps import Topic
 from freehold_cli.account.provided_grants import is_provided_grant
 from freehold_cli.importing.access.read import why_left_alone
 from freehold_cli.report.snapshot import Securable, Snapshot, User, UserDetails
@@ -21,7 +22,8 @@ UNUSED_AFTER = timedelta(days=90)
 _ADMINISTRATORS = tuple(Principal.role((each,)) for each in SYSTEM_ROLES if each != PUBLIC.name)
 _SYSADMIN = Principal.role(("SYSADMIN",))
 _MANAGE_GRANTS = Privilege(Grant("MANAGE GRANTS", "ACCOUNT", ()))
-_INCOMPLETE = "The report is incomplete, so rows may be missing or wrong."
+_HIERARCHY = (Topic.ROLES, Topic.MEMBERS)
+_GRANTS = (*_HIERARCHY, Topic.PRIVILEGES, Topic.USER_PRIVILEGES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,13 +64,28 @@ class Finding:
 
 
 def review(snapshot: Snapshot) -> list[Finding]:
-    """Return all findings, also those without rows. Drift and undeclared grants need a cluster."""
-    checks = [_administrators, _without_mfa, _inactive_users, _public, _unheld_roles, _outside_sysadmin, _shut_out]
+    """Return all findings, also those without rows. Drift and undeclared grants need a cluster.
+
+    A gap marks only the findings that depend on it. A listing of tables that has failed says nothing about MFA.
+    """
+    checks: dict[Callable[[Snapshot], Finding], tuple[Topic, ...]] = {
+        _administrators: (Topic.USERS, *_GRANTS),
+        _without_mfa: (Topic.USERS,),
+        _inactive_users: (Topic.USERS, *_HIERARCHY),
+        _public: (Topic.PUBLIC_PRIVILEGES,),
+        _unheld_roles: (Topic.USERS, *_HIERARCHY),
+        _outside_sysadmin: (*_HIERARCHY, Topic.PRIVILEGES),
+        _shut_out: (Topic.ROLES, Topic.FUTURE_GRANTS),
+    }
     if snapshot.has_cluster:
-        checks += [_drift, _undeclared]
-    findings = [check(snapshot) for check in checks]
-    if snapshot.incomplete:
-        return [replace(each, caveat=each.caveat or _INCOMPLETE) for each in findings]
+        checks |= {_drift: (), _undeclared: tuple(Topic)}
+    findings = []
+    for check, topics in checks.items():
+        finding = check(snapshot)
+        if unread := [topic for topic in topics if topic in snapshot.unread]:
+            caveat = f"Rows may be missing or wrong, because these were not read in full: {', '.join(unread)}."
+            finding = replace(finding, caveat=finding.caveat or caveat)
+        findings.append(finding)
     return findings
 
 

@@ -11,6 +11,7 @@ from freehold.kube.objects import Key
 from freehold.snowflake.access.graph import AccessGraph
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.grants.grant import Grant
+from freehold_cli.account.gaps import Topic
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,6 +97,7 @@ class Snapshot:
         has_cluster: The claims of a cluster were read. If False, the declarations and the drift are not known.
         declared: The resources that declare a grant, by its grantee and the grant. See `resources_of`.
         incomplete: A sentence for everything that the login could not see or read. Empty for a complete snapshot.
+        unread: The sorted topics that these sentences are about.
         limits: A sentence for everything that even a complete snapshot lacks.
     """
 
@@ -112,6 +114,7 @@ class Snapshot:
     declared: Mapping[tuple[Principal, Grant], tuple[Key, ...]] = field(default_factory=dict)
     drift: tuple[Drift, ...] = ()
     incomplete: tuple[str, ...] = ()
+    unread: tuple[Topic, ...] = ()
     limits: tuple[str, ...] = ()
 
     def resources_of(self, listed: ListedGrant) -> tuple[Key, ...]:

@@ -14,6 +14,7 @@ from freehold.base.identifiers import InvalidName
 from freehold.kube.objects import Key
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.grants.grant import Grant
+from freehold_cli.account.gaps import Topic
 from freehold_cli.report.changes import Changes
 from freehold_cli.report.snapshot import Drift, Securable, Snapshot, User, build_graph
 
@@ -64,6 +65,7 @@ class _Document(Model):
 
     snapshot_version: int
     incomplete: tuple[str, ...]
+    unread: tuple[Topic, ...] = ()
     account: str
     account_key: str
     taken_at: Annotated[AwareDatetime, Field(gt=datetime(1970, 1, 1, tzinfo=UTC), lt=datetime(9999, 1, 1, tzinfo=UTC))]

@@ -48,6 +48,7 @@ def granted_account(*statements: str, **seed: Any) -> Estate:
 async def account_reader(estate: Estate) -> AsyncIterator[AccountReader]:
     """Open a login with the estate's role."""
     async with estate.client() as client:
+        client.breakers.disable()
         settings = replace(SETTINGS, role=estate.role, warehouse=estate.warehouse)
         yield AccountReader(client, settings, replace(ACCOUNT_FACTS, role=estate.role))
 

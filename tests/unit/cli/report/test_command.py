@@ -175,7 +175,9 @@ def test_cut_listing_gives_an_incomplete_report(monkeypatch: pytest.MonkeyPatch)
     assert result.exit_code == 1
     assert sentence.endswith("SHOW GRANTS returned only the first 7 rows.")
     assert f"the report is incomplete: {sentence}" in result.stderr
-    assert "Grants to PUBLIC not known" in " ".join(result.stderr.split())
+    summary = " ".join(result.stderr.split())
+    assert "Future grants that are shut out not known" in summary
+    assert "Users with a password and no MFA 0" in summary
 
 
 def test_role_script_for_the_report_refuses_other_options() -> None:

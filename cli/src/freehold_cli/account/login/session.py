@@ -110,6 +110,8 @@ async def open_login(
         client = SnowflakeClient("freehold-cli", statement_timeout=_STATEMENT_TIMEOUT, rate_limiter=limiter)
         await stack.enter_async_context(client)
         session = await client.verify(settings)
+        # `AccountReader` tells a lost login from failed statements.
+        client.breakers.disable()
         if provider is None:
             # Each login of a person may open a browser or ask for a second factor.
             await client.keep_session(settings)

@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 
 from freehold.claims.model import Claim
 from freehold.snowflake.access.coverage import Coverage
 from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, ListedGrant, Principal, database_of
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
+from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES, PRIVILEGED_ROLES
 from freehold_cli.account.gaps import Gap
-from freehold_cli.account.grant_listings import GrantReader
 from freehold_cli.account.grants import AccountGrants
 from freehold_cli.account.inventory import Inventory, Objects, is_system_database
 from freehold_cli.account.provided_grants import is_provided_grant
@@ -27,8 +28,6 @@ from freehold_cli.importing.access.resources import (
     why_not_importable,
 )
 from freehold_cli.importing.result import ImportResult, Skipped
-
-_INCOMPLETE_NOTE = "The role may have more grants, because they could not all be read. Do not set undeclared to Revoke."
 
 
 def why_left_alone(listed: ListedGrant, excluded: Mapping[Principal, str], provisioners: Collection[str]) -> str:
@@ -70,29 +69,31 @@ async def read_access(
     excluded: Mapping[Principal, str] | None = None,
     *,
     provisioners: Collection[str] = (),
+    may_be_provisioner: Callable[[str], bool] = lambda _: False,
 ) -> ImportResult:
     """Return resources for the access of the selected roles and shares, except for what the account's `claims` cover.
 
-    `excluded` and `provisioners` are as for `why_left_alone`.
+    `excluded` and `provisioners` are as for `why_left_alone`. A role with a gap gets no resource, because a RoleAccess
+    that lacks grants revokes them once `undeclared` is Revoke.
 
     Raises:
-        SnowflakeError: The login failed, or Snowflake is unavailable.
+        LoginFailed: The login is lost.
     """
     if not any(map(selection.has_kind, GRANT_KINDS)):
         return ImportResult()
-    account = AccountGrants(listing := GrantReader(reader.query, reader.session.role), inventory, progress)
+    account = AccountGrants.of(reader, progress, inventory)
     grantees = await account.grantees(selection)
-    grants = await listing.with_classes(await account.read(grantees))
-    objects, hidden = Objects(), []
-    if any(each.grant.future for each in grants):
-        # A pattern would also apply to the objects that this role cannot see.
-        if await reader.snowflake.can_see_all_objects(reader.settings, TAG):
-            objects = await account.objects(grants, by_database=not selection.is_whole_account)
-        else:
-            hidden.append(
-                Gap("objects without a privilege for the role, so grants are listed one by one; grant RESOLVE ALL")
-            )
+    await account.shared_databases()
+    if inventory.has_gap(kind_of("ROLE")) or inventory.has_gap(kind_of("DATABASE")):
+        # These listings decide which resource declares a membership, and which grants are IMPORTED PRIVILEGES.
+        gap = Gap("grants, which depend on the roles and databases", needs_privileges=False)
+        return ImportResult(not_visible=(gap,))
+    grants = await account.reader.with_classes(await account.read(grantees, by_object=False))
     grants = [listed for listed in grants if not selection.excludes_grant(listed)]
+    objects, gaps = await _read_objects(reader, account, grants, selection)
+    grants = [listed for listed in grants if not inventory.is_dropped_grant(listed)]
+    affected = _find_affected(grants, objects, may_be_provisioner) - account.reader.incomplete
+    gaps += (Gap(f"access of {role}", "it depends on another gap", needs_privileges=False) for role in sorted(affected))
     administrators = {each for each in grants if _is_administrator(each, selection)}
     grants = [each for each in grants if each not in administrators]
     result = _convert(
@@ -100,13 +101,12 @@ async def read_access(
         set(grantees),
         objects,
         Coverage(claims),
-        listing.incomplete,
+        affected | account.reader.incomplete,
         excluded=excluded or {},
         provisioners=provisioners,
         as_role_access=selection.has_kind(ROLE_ACCESS.name),
     )
-    skipped = [Skipped(subject, reason, is_failure=True) for subject, reason in sorted(listing.failed.items())]
-    skipped += (Skipped(each, "access of a privileged role needs --role") for each in sorted(map(str, administrators)))
+    skipped = [Skipped(each, "access of a privileged role needs --role") for each in sorted(map(str, administrators))]
     unselected = (each for each in result.resources if not selection.has_kind(each.kind))
     skipped += (Skipped(" ".join(each.name), f"needs --kind {each.kind}") for each in unselected)
     if not (selection.is_whole_account or selection.roles):
@@ -114,8 +114,38 @@ async def read_access(
     return ImportResult(
         tuple(each for each in result.resources if selection.has_kind(each.kind)),
         (*skipped, *result.skipped),
-        not_visible=(*hidden, *map(Gap, sorted(listing.hidden))),
+        not_visible=(*account.reader.gaps, *gaps),
     )
+
+
+async def _read_objects(
+    reader: AccountReader, account: AccountGrants, grants: Collection[ListedGrant], selection: Selection
+) -> tuple[Objects, list[Gap]]:
+    """Return the facts that the patterns for future grants need, and the gaps that no listing has recorded."""
+    databases = {listed.grant.parts[0] for listed in grants if listed.grant.future and listed.grant.parts}
+    if not databases:
+        return Objects(), []
+    subject = "objects without a privilege for the role"
+    try:
+        # A pattern would also apply to the objects that this role cannot see.
+        if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
+            return Objects(), [Gap(f"{subject}, so grants are listed one by one; grant RESOLVE ALL")]
+    except SnowflakeError as error:
+        return Objects(unread_databases=databases), [Gap.of(subject, error)]
+    return await account.objects(grants, by_database=not selection.is_whole_account), []
+
+
+def _find_affected(
+    grants: Iterable[ListedGrant], objects: Objects, may_be_provisioner: Callable[[str], bool]
+) -> set[Principal]:
+    """Return the roles whose resources depend on a listing of objects that has failed."""
+    affected = set[Principal]()
+    for listed in grants:
+        if listed.grant.future and any(name in objects.unread_databases for name in listed.grant.parts[:1]):
+            affected.add(listed.grantee)
+        if listed.granted_role and listed.grantee.type == "USER" and may_be_provisioner(listed.grantor):
+            affected.add(listed.granted_role)
+    return affected
 
 
 def _is_administrator(listed: ListedGrant, selection: Selection) -> bool:
@@ -153,6 +183,8 @@ def _convert(
             skipped.append(Skipped(str(listed), reason))
         elif coverage.holders(listed, objects.inventory):
             skipped.append(Skipped(str(listed), "already claimed"))
+        elif _declaring_role(listed, grantees) in incomplete:
+            continue
         elif reason := why_not_importable(listed):
             skipped.append(Skipped(str(listed), reason, is_failure=True))
         elif as_role_access and fits_role_access(listed):
@@ -168,7 +200,6 @@ def _convert(
             objects,
             implied=implied[role],
             existing=coverage.count_role_access(role),
-            notes=(_INCOMPLETE_NOTE,) if role in incomplete else (),
         )
     ]
     return ImportResult((*resources, *other_resources(others)), tuple(sorted(skipped, key=lambda each: each.source)))

@@ -80,7 +80,6 @@ def role_resources(
     *,
     implied: Iterable[Grant] = (),
     existing: int = 0,
-    notes: tuple[str, ...] = (),
 ) -> Iterator[ImportedResource]:
     """Yield the RoleAccess of a role, and resources for the grants that remain.
 
@@ -90,7 +89,6 @@ def role_resources(
         objects: As for `fold`.
         implied: As for `fold`.
         existing: The number of RoleAccess resources that the role has. New ones get other names.
-        notes: Comments for the RoleAccess.
     """
     single, privileges = [], []
     for each in grants:
@@ -105,7 +103,7 @@ def role_resources(
     for number, start in enumerate(range(0, len(entries), MAX_ENTRIES), start=existing + 1):
         spec = imported_spec(role.parts, entries[start : start + MAX_ENTRIES])
         name = role.parts if number == 1 else (*role.parts, str(number))
-        yield ImportedResource(ROLE_ACCESS.name, name, spec, notes, role_group(*role.parts))
+        yield ImportedResource(ROLE_ACCESS.name, name, spec, group=role_group(*role.parts))
     yield from other_resources(ListedGrant(role, each) for each in folded.remaining)
 
 

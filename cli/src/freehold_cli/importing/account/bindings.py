@@ -6,7 +6,7 @@ The searches of a kind find its bindings. Each one is then observed as the contr
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from pydantic import ValidationError
@@ -14,14 +14,14 @@ from pydantic import ValidationError
 from freehold.base.identity import Binding, Name, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.snowflake.access.listed_grant import Principal
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import UNSUPPORTED_FEATURE, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import BindingSearch, FoundBinding
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold_cli.account.gaps import Gap
+from freehold_cli.account.gaps import Gap, is_refusal, is_withdrawn
 from freehold_cli.account.inventory import ListedObject, ListedType
 from freehold_cli.account.reader import TAG
 from freehold_cli.importing import specs
@@ -52,9 +52,13 @@ class Lookup:
     schemas: Sequence[tuple[str, ...]]
 
     @property
+    def database(self) -> str:
+        """A database that the query can name, or ""."""
+        return next((schema[0] for schema in self.schemas if schema), "")
+
+    @property
     def query(self) -> Sql:
-        database = next((each[0] for each in self.schemas if each), "")
-        return self.search.query(self.target, database)
+        return self.search.query(self.target, self.database)
 
     @property
     def subject(self) -> str:
@@ -65,11 +69,15 @@ class Lookup:
 
 @dataclass(frozen=True, slots=True)
 class BindingImporter:
-    """Imports the bindings of the selected objects, except for those whose hash is in `reserved`."""
+    """Imports the bindings of the selected objects, except for those whose hash is in `reserved`.
+
+    The objects named in `omitted` have a gap, so it is not known which bindings their own manifests declare.
+    """
 
     scope: ImportScope
     details: Details
     reserved: Collection[str]
+    omitted: Collection[tuple[str, ...]] = ()
     _seen: set[str] = field(default_factory=set)
 
     async def read(self, known: Sequence[tuple[Kind, FoundBinding]] = ()) -> ImportResult:
@@ -80,16 +88,23 @@ class BindingImporter:
         """
         progress = self.scope.progress
         searched = await progress.map("Reading attachments", self._look_up, await self.lookups())
-        others = await progress.map("Reading attachments", lambda entry: self._read_known(*entry), known)
+        others = await progress.map("Reading attachments", lambda entry: self._read_found(*entry), known)
         return ImportResult.merge((*searched, *others))
 
-    async def _read_known(self, kind: Kind, found: FoundBinding) -> ImportResult:
+    async def _read_found(self, kind: Kind, found: FoundBinding) -> ImportResult:
+        """Return the result for a binding. It has no resource if a query about the binding has failed."""
         try:
-            return await self._read(kind, found)
+            result = await self._read(kind, found)
         except SnowflakeError as error:
-            if not error.is_rejection:
-                raise
-            return ImportResult(not_visible=(Gap(f"{kind.name} of {found.values['tableName']}", str(error)),))
+            result = ImportResult(not_visible=(Gap.of(_describe_binding(kind, found), error),))
+        if (result.not_visible or result.failures) and found.holder and await self._has_vanished(found.holder):
+            return ImportResult()
+        return result
+
+    async def _has_vanished(self, target: Target) -> bool:
+        if not target.parts:
+            return False
+        return await self.scope.inventory.has_vanished(target.object_type, Name(target.parts, target.arguments))
 
     async def lookups(self) -> list[Lookup]:
         """Return the statements that find the bindings. Those on the objects of administrators are left out."""
@@ -124,12 +139,13 @@ class BindingImporter:
             if is_system_object(kind, each) or is_other_type:
                 continue
             target = Target(kind.securable, each.parts, each.name.arguments)
-            owner = await self.details.owning_role(kind, target, each.row)
-            if owner in scope.excluded_principals and owner != scope.role:
-                continue  # a marker of the registry
-            is_selected = scope.selection.has_owner(await self.details.owner(kind, target, each.row))
-            if is_selected and not await why_left_to_administrator(scope, owner):
-                holders.append((target, owner))
+            with scope.recording(describe(kind.object_type, each.name)):
+                owner = await self.details.owning_role(kind, target, each.row)
+                if owner in scope.excluded_principals and owner != scope.role:
+                    continue  # a marker of the registry
+                is_selected = scope.selection.has_owner(await self.details.owner(kind, target, each.row))
+                if is_selected and not await why_left_to_administrator(scope, owner):
+                    holders.append((target, owner))
         return holders
 
     async def _look_up(self, lookup: Lookup) -> ImportResult:
@@ -138,20 +154,29 @@ class BindingImporter:
         try:
             rows = await self.details.shared(lookup.query)
             found = {repr(each): each for row in rows for each in lookup.search.read(target, row)}
-            return ImportResult.merge([await self._read(kind, each) for each in found.values()])
+            return ImportResult.merge([await self._read_found(kind, each) for each in found.values()])
         except SnowflakeError as error:
-            if not error.is_rejection:
-                raise
-            return ImportResult(not_visible=(Gap(source, str(error)),))
+            gap = Gap.of(source, error)
+            if is_withdrawn(error) or (is_refusal(error) and await self._has_vanished(target)):
+                return ImportResult()
+            if (
+                is_refusal(error)
+                and lookup.database
+                and await self._has_vanished(Target("DATABASE", (lookup.database,)))
+            ):
+                # The query has named the Information Schema of a dropped database.
+                remaining = [schema for schema in lookup.schemas if schema[:1] != (lookup.database,)]
+                return await self._look_up(replace(lookup, schemas=remaining)) if remaining else ImportResult()
+            return ImportResult() if error.number == UNSUPPORTED_FEATURE else ImportResult(not_visible=(gap,))
         except PARSE_ERRORS:
             return ImportResult(skipped=(Skipped(source, "a row is not recognized", is_failure=True),))
 
     async def _read(self, kind: Kind, found: FoundBinding) -> ImportResult:
         scope, reader = self.scope, self.scope.reader
-        if not await self._is_selected(found.holder):
+        if (found.holder and found.holder.parts in self.omitted) or not await self._is_selected(found.holder):
             return ImportResult()
         parts = tuple(map(_format_value, found.values.values()))
-        source = f"{kind.name} {' '.join(parts)}"
+        source = _describe_binding(kind, found)
         if (partial := _identifying_spec(kind, found)) is None:
             return ImportResult(skipped=(Skipped(source, f"not supported by {kind.name}", is_failure=True),))
         (binding,) = specs.managed_names(kind, partial)
@@ -178,13 +203,14 @@ class BindingImporter:
         if hashes & scope.claimed.hashes:
             return ImportResult(skipped=(Skipped(source, "already claimed"),))
         spec = {**observed.values, **scope.use_role(role.name)}
-        errors: list[str] = []
+        errors: list[SnowflakeError] = []
         observation = await self.details.add(kind, found.holder or _ACCOUNT, observation, kind.imports.queries, errors)
+        if errors:
+            raise errors[0]
         failures = (Skipped(source, each, is_failure=True) for each in observed.left_out)
         return ImportResult(
             (ImportedResource(kind.name, _name_parts(binding, parts), spec, observed.notes, source=source),),
             (*failures, *report_omitted(scope, kind, source, observation)),
-            not_visible=tuple(Gap(f"details of {source}", str(error)) for error in errors),
         )
 
     async def _is_selected(self, holder: Target | None) -> bool:
@@ -201,6 +227,10 @@ class BindingImporter:
                     if each.name == Name(holder.parts, holder.arguments):
                         return selection.has_owner(await self.details.owner(kinds[0], holder, each.row))
         return False
+
+
+def _describe_binding(kind: Kind, found: FoundBinding) -> str:
+    return " ".join((kind.name, *map(_format_value, found.values.values())))
 
 
 def _format_value(value: object) -> str:

@@ -5,11 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 
 from freehold.base.identity import HASH_LENGTH, Identity
 from freehold.claims.model import Claim
+from freehold.snowflake.access.listed_grant import Principal
 from freehold.snowflake.client.credentials import InteractiveLogin
 from freehold.snowflake.client.errors import RoleNotGranted, SnowflakeError
+from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import DESCRIBE
@@ -18,8 +21,11 @@ from freehold.snowflake.provider.config import RegistrySpec
 from freehold.snowflake.registry.markers import marker_name
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.account.gaps import Gap
-from freehold_cli.account.inventory import Inventory, ListedType
+from freehold_cli.account.grant_listings import GrantReader
+from freehold_cli.account.inventory import Inventory, ListedObject, ListedType, is_local_database
 from freehold_cli.account.reader import TAG, AccountReader, Progress
+from freehold_cli.account.selection import Selection
+from freehold_cli.options import DEFAULT_REGISTRY_ROLE
 
 _VIEWS = ListedType("VIEWS", Scope.SCHEMA, paginated=True)
 
@@ -35,6 +41,7 @@ class Claimed:
         registry_roles: The roles that own markers.
         not_visible: Describes a registry or an integration that could not be read.
         provisioners: The roles through which identity providers manage users and roles.
+        has_all_provisioners: False if an integration could not be listed or described.
     """
 
     claims: Sequence[Claim] = ()
@@ -44,6 +51,11 @@ class Claimed:
     registry_roles: frozenset[str] = frozenset()
     not_visible: tuple[Gap, ...] = ()
     provisioners: frozenset[str] = SCIM_PROVISIONER_ROLES
+    has_all_provisioners: bool = True
+
+    def may_be_provisioner(self, role: str | None) -> bool:
+        """Return True for a custom role that an integration which could not be read may run as."""
+        return not self.has_all_provisioners and bool(role) and role not in (*SYSTEM_ROLES, *self.provisioners)
 
     def reason(self, identity: Identity) -> str:
         """Return the reason that an object or binding must not be imported, or an empty string."""
@@ -60,20 +72,19 @@ class Claimed:
 
 
 async def read_claimed(
-    reader: AccountReader, inventory: Inventory, claims: Sequence[Claim], registry: RegistrySpec | None
+    reader: AccountReader,
+    inventory: Inventory,
+    claims: Sequence[Claim],
+    registry: RegistrySpec | None,
+    selection: Selection = Selection(),  # noqa: B008 - it is immutable
 ) -> Claimed:
     """Read the markers of an account. Without a declared `registry`, they are found among the views by their names."""
-    views, not_visible = None, list[Gap]()
-    # A session with another role would ask the user to log in again.
-    if registry and not isinstance(reader.settings.credential, InteractiveLogin):
-        as_registry = Inventory(replace(reader, settings=reader.settings.with_role(registry.role)), Progress())
-        with suppress(RoleNotGranted):
-            views = await as_registry.objects(_VIEWS, registry.parts)
-    if registry and views is None and not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
-        subject = f"the registry, which needs role {registry.role} or RESOLVE ALL"
-        not_visible.append(Gap(f"{subject}; objects of other clusters may be written"))
-    provisioners = await _read_provisioners(reader, inventory, not_visible)
-    listed = await inventory.objects(_VIEWS) if views is None else views
+    not_visible: list[Gap] = []
+    if registry:
+        listed = await _list_registry(reader, inventory, registry, not_visible)
+    else:
+        listed = await _list_possible_markers(reader, inventory, selection, not_visible)
+    provisioners, has_all_provisioners = await _read_provisioners(reader, inventory, not_visible)
     markers = [each for each in listed if _is_marker(each.parts[-1])]
     return Claimed(
         claims,
@@ -83,29 +94,76 @@ async def read_claimed(
         frozenset({each.owner for each in markers if each.owner} | ({registry.role} if registry else set())),
         tuple(not_visible),
         SCIM_PROVISIONER_ROLES | provisioners,
+        has_all_provisioners,
     )
 
 
-async def _read_provisioners(reader: AccountReader, inventory: Inventory, not_visible: list[Gap]) -> set[str]:
-    """Return the roles that integrations give to identity providers. Append each unreadable one to `not_visible`."""
+async def _list_registry(
+    reader: AccountReader, inventory: Inventory, registry: RegistrySpec, gaps: list[Gap]
+) -> Sequence[ListedObject]:
+    """Return the views in a declared registry. Append to `gaps` if some may be missing."""
+    # A session with another role would ask the user to log in again.
+    if not isinstance(reader.settings.credential, InteractiveLogin):
+        as_registry = Inventory(replace(reader, settings=reader.settings.with_role(registry.role)), Progress())
+        with suppress(RoleNotGranted):
+            views = await as_registry.objects(_VIEWS, registry.parts)
+            # A registry that has not been created yet has no markers.
+            gaps += (gap for gap in as_registry.gaps if not gap.needs_privileges)
+            return views
+    try:
+        if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
+            subject = f"the registry, which needs role {registry.role} or RESOLVE ALL"
+            gaps.append(Gap(f"{subject}; objects of other clusters may be written"))
+    except SnowflakeError as error:
+        gaps.append(Gap.of("the registry", error))
+    return await inventory.objects(_VIEWS, registry.parts)
+
+
+async def _list_possible_markers(
+    reader: AccountReader, inventory: Inventory, selection: Selection, gaps: list[Gap]
+) -> Sequence[ListedObject]:
+    """Return the views that may be in a registry which is not declared. Append to `gaps` if some may be missing.
+
+    An import of a part of the account does not list all views. It searches the selected databases, and those on
+    which the registry's default role has a privilege.
+    """
+    if selection.is_whole_account:
+        return await inventory.objects(_VIEWS)
+    listings = GrantReader(reader.query, reader.session.role)
+    grants = await listings.grants_to(Principal.role((DEFAULT_REGISTRY_ROLE,)), futures=False)
+    # Most accounts have no such role.
+    gaps += (gap for gap in listings.gaps if not gap.needs_privileges)
+    databases = {listed.grant.parts for listed in grants if listed.grant.type == "DATABASE"}
+    if selection.databases or selection.schemas:
+        local = (database for database in await inventory.databases() if is_local_database(database))
+        databases.update(database.parts for database in local if selection.reaches_database(database.parts[0]))
+    found = await Progress().map("", partial(inventory.objects, _VIEWS), sorted(databases))
+    return [view for views in found for view in views]
+
+
+async def _read_provisioners(reader: AccountReader, inventory: Inventory, gaps: list[Gap]) -> tuple[set[str], bool]:
+    """Return the roles that integrations give to identity providers, and whether these are all. Append to `gaps`."""
     roles = set[str]()
+    is_complete = True
     for kind, field in ((k, each) for k in KINDS.values() for each in k.fields if each.name == k.imports.provisioner):
         for listed in await inventory.objects(kind):
             if kind.adoption.check(Observation(listed.row)):
                 continue
+            source = f"{field.name} of {kind.object_type.lower()} {listed.parts[0]}"
             try:
                 rows = await reader.query(kind.build_query(DESCRIBE.name, kind.target_for(listed.name)))
+                observed = field.property.read(Observation(listed.row, details={DESCRIBE.name: rows}))
+                if role := field.property.spec_value(observed):
+                    roles.add(str(role))
+                    continue
+                gap = Gap(source)
             except SnowflakeError as error:
-                if not error.is_rejection:
-                    raise
-                rows = ()
-            observed = field.property.read(Observation(listed.row, details={DESCRIBE.name: rows}))
-            if role := field.property.spec_value(observed):
-                roles.add(str(role))
-            else:
-                source = f"{field.name} of {kind.object_type.lower()} {listed.parts[0]}"
-                not_visible.append(Gap(source, "users and roles of the identity provider may be written"))
-    return roles
+                gap = Gap.of(source, error)
+            if not await inventory.has_vanished(kind.object_type, listed.name):
+                gaps.append(gap)
+                is_complete = False
+        is_complete = is_complete and not inventory.has_gap(kind)
+    return roles, is_complete
 
 
 def _is_marker(name: str) -> bool:

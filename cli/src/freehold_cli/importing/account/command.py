@@ -56,7 +56,7 @@ async def open_scope(login: Login, selection: Selection, claims: Sequence[Claim]
     )
     with show_progress() as progress:
         inventory = Inventory(reader, progress)
-        claimed = await read_claimed(reader, inventory, claims, await _find_registry(login))
+        claimed = await read_claimed(reader, inventory, claims, await _find_registry(login), selection)
         try:
             yield ImportScope(
                 reader,

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.access.listed_grant import Principal
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import STATEMENT_TIMED_OUT, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.model.capabilities import DetailListing, Query
 from freehold.snowflake.model.kind import Kind
@@ -18,6 +18,7 @@ from freehold.snowflake.model.observation import Observation, Row, parse_paramet
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.observer.observer import parse_owner
 from freehold.snowflake.sql.securables import Scope
+from freehold_cli.account.gaps import is_refusal, raise_if_login_lost
 from freehold_cli.account.inventory import ListedType
 from freehold_cli.importing.account.scope import ImportScope
 
@@ -34,28 +35,37 @@ class Details:
     _selected: dict[tuple[str, str], asyncio.Task[Mapping[str, Row]]] = field(default_factory=dict)
 
     async def add(
-        self, kind: Kind, target: Target, observation: Observation, queries: Iterable[Query], errors: list[str]
+        self,
+        kind: Kind,
+        target: Target,
+        observation: Observation,
+        queries: Iterable[Query],
+        errors: list[SnowflakeError],
     ) -> Observation:
-        """Return the observation with the results of more queries. Append each rejection to `errors`."""
+        """Return the observation with the results of more queries. Append each failure to `errors`."""
         details, broken = dict(observation.details or {}), observation.broken
         for query in {each.name: each for each in queries if each.name not in details}.values():
             try:
                 details[query.name] = await self._read(kind, query, target, observation.row)
             except SnowflakeError as error:
+                raise_if_login_lost(error)
                 if error.number in kind.health.error_codes:
                     broken = f"Snowflake error {error}"
                 else:
-                    errors.append(_rejection(error))
+                    errors.append(error)
         return replace(observation, details=details, broken=broken)
 
-    async def add_all(self, kind: Kind, target: Target, observation: Observation, errors: list[str]) -> Observation:
+    async def add_all(
+        self, kind: Kind, target: Target, observation: Observation, errors: list[SnowflakeError]
+    ) -> Observation:
         """Like `add`, for the parameters and all queries that the fields or the health check read."""
         if kind.show.parameters:
             try:
                 rows = await self.scope.reader.query(kind.build_show_parameters(target))
                 observation = replace(observation, parameters=parse_parameters(rows))
             except SnowflakeError as error:
-                errors.append(_rejection(error))
+                raise_if_login_lost(error)
+                errors.append(error)
         return await self.add(kind, target, observation, self.queries(kind, observation.row), errors)
 
     @staticmethod
@@ -73,14 +83,18 @@ class Details:
         return owner.parts[0] if owner and owner.type == "ROLE" else None
 
     async def owning_role(self, kind: Kind, target: Target, row: Row) -> Principal | None:
-        """Return the role or database role that owns an object, or None. Without an owner column, grants are read."""
+        """Return the role or database role that owns an object, or None if it is hidden.
+
+        Without an owner column, grants are read. Raise SnowflakeError if that fails for another reason.
+        """
         if "owner" in row:
             return _as_role(target, row.get("owner_role_type") or "ROLE", row["owner"])
         query = sql.sql("SHOW GRANTS ON {type} {name}", type=sql.keywords(kind.securable), name=target.name)
         try:
             grants = await self.shared(query)
         except SnowflakeError as error:
-            _rejection(error)
+            if not is_refusal(error):
+                raise
             return None
         owners = (each for each in grants if each.get("privilege") == "OWNERSHIP")
         return next((_as_role(target, each.get("granted_to"), each["grantee_name"]) for each in owners), None)
@@ -117,13 +131,19 @@ class Details:
 
     async def _list(self, listing: DetailListing, statement: Sql) -> Mapping[object, list[Row]] | None:
         """Return the rows of a schema by object, or None if they may be incomplete."""
+        try:
+            rows = await self.shared(statement)
+        except SnowflakeError as error:
+            if error.number != STATEMENT_TIMED_OUT:
+                raise
+            return None
         by_object = defaultdict[object, list[Row]](list)
-        for row in (rows := await self.shared(statement)):
+        for row in rows:
             by_object[row.get(listing.column)].append(row)
         return by_object if len(rows) < SHOW_ROW_LIMIT and all(by_object) else None
 
     async def _select_all(self, kind: Kind, column: str, expression: Callable[[Target], Sql]) -> Mapping[str, Row]:
-        """Return a row with the value for each selected object, by name. Those of a rejected SELECT are missing."""
+        """Return a row with the value for each selected object, by name. Those of a failed SELECT are missing."""
         listed = await self.scope.listed(ListedType.of(kind), kind.object_type)
         rows: dict[str, Row] = {}
         for start in range(0, len(listed), _EXPRESSIONS_PER_SELECT):
@@ -133,14 +153,16 @@ class Details:
             try:
                 (row,) = await self.scope.reader.query(sql.sql("SELECT {items}", items=sql.join(items, ", ")))
             except SnowflakeError as error:
-                _rejection(error)
+                raise_if_login_lost(error)
                 continue
             rows |= {each.name.text: {column: row[alias]} for alias, each in targets.items()}
         return rows
 
     async def _has_any(self, types: Iterable[str]) -> bool:
-        for each in types:
-            if await self.scope.inventory.objects(ListedType(each, Scope.SCHEMA)):
+        """Return True if the account has, or may have, an object of one of the types."""
+        inventory = self.scope.inventory
+        for listed in (ListedType(keywords, Scope.SCHEMA) for keywords in types):
+            if await inventory.objects(listed) or inventory.has_gap(listed):
                 return True
         return False
 
@@ -149,10 +171,3 @@ def _as_role(target: Target, role_type: object, shown: object) -> Principal | No
     if not shown or role_type not in ("ROLE", "DATABASE_ROLE"):
         return None
     return Principal.role(parse_owner(target, role_type, shown).parts)
-
-
-def _rejection(error: SnowflakeError) -> str:
-    """Return the message of a rejected statement. Raise any other error, because the import would be incomplete."""
-    if not error.is_rejection:
-        raise error
-    return str(error)

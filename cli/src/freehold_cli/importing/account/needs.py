@@ -68,15 +68,16 @@ async def find_needs(scope: ImportScope, details: Details) -> Needs:
     needs = Needs()
     for kind, listed, owner in await ObjectImporter(scope, details).candidates():
         needs.add_owner(owner, describe(kind.object_type, listed.name))
-        if await why_left_to_administrator(scope, owner):
-            continue
-        await _add_object(needs, details, kind, listed)
-        if owner and runs_code(kind):
-            needs.code.add((owner, kind.name, listed.parts[:-1]))
+        with scope.recording(describe(kind.object_type, listed.name)):
+            if not await why_left_to_administrator(scope, owner):
+                await _add_object(needs, details, kind, listed)
+                if owner and runs_code(kind):
+                    needs.code.add((owner, kind.name, listed.parts[:-1]))
     await _add_bindings(needs, scope, details)
     for kind in KINDS.values():
         if kind.show.required_privilege and scope.selection.is_whole_account and scope.is_requested(kind):
-            await _add_unlisted(needs, scope, kind)
+            with scope.recording(f"{SECURABLES[kind.securable].plural.lower()} of other roles"):
+                await _add_unlisted(needs, scope, kind)
         if kind.imports.provisioner:
             await _add_provisioners(needs, scope, kind)
     account = AccountGrants(scope.roles.listings, scope.inventory, scope.progress)
@@ -90,11 +91,12 @@ async def describe_filtered(scope: ImportScope, needs: Needs) -> list[Gap]:
     role = Principal.role((scope.reader.session.role,))
     gaps = []
     for need, subject in needs.filtered.items():
-        if isinstance(need, Grant):
-            if not await scope.roles.has(role, need):
-                gaps.append(Gap(subject, f"role {role.name} lacks {need.privilege} on the account"))
-        elif role.name != "ACCOUNTADMIN" and not await scope.roles.inherits(role, [need]):
-            gaps.append(Gap(subject, f"role {role.name} does not inherit their owner"))
+        with scope.recording(subject):
+            if isinstance(need, Grant):
+                if not await scope.roles.has(role, need):
+                    gaps.append(Gap(subject, f"role {role.name} lacks {need.privilege} on the account"))
+            elif role.name != "ACCOUNTADMIN" and not await scope.roles.inherits(role, [need]):
+                gaps.append(Gap(subject, f"role {role.name} does not inherit their owner"))
     return gaps
 
 

@@ -9,6 +9,7 @@ from functools import cache
 
 from freehold.base.identity import Identity, Name
 from freehold.snowflake.access.listed_grant import Principal
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.capabilities import Broken, FoundBinding, Unmanageable
 from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
@@ -16,7 +17,7 @@ from freehold.snowflake.model.observation import Observation, UnrecognizedRow
 from freehold.snowflake.model.property import Change, Target, item_attributes
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.unknown_properties import find_not_shown, find_unknown
-from freehold_cli.account.gaps import Gap
+from freehold_cli.account.gaps import Gap, is_withdrawn
 from freehold_cli.account.inventory import ListedObject, ListedType
 from freehold_cli.importing.account.details import Details
 from freehold_cli.importing.account.omissions import report_omitted
@@ -35,6 +36,7 @@ from freehold_cli.importing.specs import managed_names
 
 SYSTEM_OBJECT = "system object"
 _ON_REQUEST = "tables and views need --kind"
+_NOT_USABLE = "not usable, so it cannot be adopted unchanged"
 _IDENTITY_FIELDS = ("databaseName", "schemaName")
 
 
@@ -64,12 +66,14 @@ class ObjectImporter:
     Attributes:
         reserved: The hashes of the bindings that the imported objects declare in their own fields.
         separated: The policies of the imported tables and views. `BindingImporter` writes a resource for each.
+        omitted: The names of the objects with a gap whose manifests could declare bindings.
     """
 
     scope: ImportScope
     details: Details
     reserved: set[str] = field(default_factory=set)
     separated: list[tuple[Kind, FoundBinding]] = field(default_factory=list)
+    omitted: set[tuple[str, ...]] = field(default_factory=set)
 
     async def read(self) -> ImportResult:
         """Return a resource for each selected object, or the reason that it has none."""
@@ -93,9 +97,10 @@ class ObjectImporter:
             is_default = listed.parts[-1] in first.adoption.builtin_names
             if not is_selected or is_default or self._reason_to_skip(kinds, listed, identity) not in ("", _ON_REQUEST):
                 continue
-            owner = (
-                await self.details.owner(first, first.target_for(listed.name), listed.row) if selection.owners else None
-            )
+            owner = None
+            if selection.owners:
+                with self.scope.recording(describe(first.object_type, listed.name)):
+                    owner = await self.details.owner(first, first.target_for(listed.name), listed.row)
             # A dynamic table, for example, is also listed among the tables.
             if selection.has_owner(owner) and (possible or identity not in found):
                 found[identity] = (possible[0] if len(possible) == 1 else first).object_type, listed
@@ -112,10 +117,11 @@ class ObjectImporter:
             possible = [each for each in _possible_kinds(kinds, listed) if scope.is_requested(each)]
             if not possible or self._reason_to_skip(kinds, listed, scope.identity(first.object_class, listed.name)):
                 return []
-            if not scope.selection.has_owner(await details.owner(first, target, listed.row)):
-                return []
-            owner = await details.owning_role(first, target, listed.row)
-            return [(each, listed, owner) for each in possible]
+            with scope.recording(describe(first.object_type, listed.name)):
+                if scope.selection.has_owner(await details.owner(first, target, listed.row)):
+                    owner = await details.owning_role(first, target, listed.row)
+                    return [(each, listed, owner) for each in possible]
+            return []
 
         found = await scope.progress.map("Checking owners", lambda each: read(*each), await self._list())
         return [each for objects in found for each in objects]
@@ -136,7 +142,26 @@ class ObjectImporter:
         ]
 
     async def _read_row(self, kinds: Sequence[Kind], listed: ListedObject) -> _Outcome:
-        scope, first, errors = self.scope, kinds[0], list[str]()
+        """Return the outcome for an object. It has no resource if a query about the object has failed."""
+        scope, first = self.scope, kinds[0]
+        identity, source = scope.identity(first.object_class, listed.name), describe(first.object_type, listed.name)
+        try:
+            outcome = await self._read_object(kinds, listed)
+        except SnowflakeError as error:
+            if is_withdrawn(error):
+                return _Outcome(identity, ImportResult(skipped=(Skipped(source, _NOT_USABLE),)))
+            outcome = _Outcome(identity, ImportResult(not_visible=(Gap.of(source, error),)))
+        result = outcome.result
+        if (result.not_visible or result.failures) and await scope.inventory.has_vanished(
+            first.object_type, listed.name
+        ):
+            return _Outcome(identity)
+        if result.not_visible and not result.resources and any(kind.reservations for kind in kinds):
+            self.omitted.add(listed.parts)
+        return outcome
+
+    async def _read_object(self, kinds: Sequence[Kind], listed: ListedObject) -> _Outcome:
+        scope, first, errors = self.scope, kinds[0], list[SnowflakeError]()
         identity, source = scope.identity(first.object_class, listed.name), describe(first.object_type, listed.name)
         target = first.target_for(listed.name)
 
@@ -159,9 +184,13 @@ class ObjectImporter:
             return skip(reason)
         if reason := first.unreadable_reason(listed.row):
             return hidden(reason)
+        if first.object_type in ("USER", "ROLE") and scope.claimed.may_be_provisioner(listed.owner):
+            return hidden("an identity provider may manage it")
         observation, accepted = await self._select_kinds(kinds, target, observation, errors)
-        if len(accepted) > 1 or (errors and not accepted):
-            return hidden(errors[0] if errors else "only its owner can read its definition")
+        if errors and len(accepted) != 1:
+            raise errors[0]
+        if len(accepted) > 1:
+            return hidden("only its owner can read its definition")
         if not accepted:
             denial = (
                 first.adoption.check(observation)
@@ -175,7 +204,7 @@ class ObjectImporter:
         return _Outcome(identity, await self._convert(kind, listed.name, observation, owner, errors))
 
     async def _select_kinds(
-        self, kinds: Sequence[Kind], target: Target, observation: Observation, errors: list[str]
+        self, kinds: Sequence[Kind], target: Target, observation: Observation, errors: list[SnowflakeError]
     ) -> tuple[Observation, list[Kind]]:
         """Return the observation with the details that were read, and the kinds that describe the object best."""
         for kind in kinds:
@@ -203,35 +232,38 @@ class ObjectImporter:
         return "" if any(map(scope.is_requested, kinds)) else _ON_REQUEST
 
     async def _convert(
-        self, kind: Kind, name: Name, observation: Observation, owner: Principal | None, errors: Sequence[str]
+        self,
+        kind: Kind,
+        name: Name,
+        observation: Observation,
+        owner: Principal | None,
+        errors: Sequence[SnowflakeError],
     ) -> ImportResult:
         source, target = describe(kind.object_type, name), kind.target_for(name)
-        not_visible = tuple(Gap(f"details of {source}", str(error)) for error in errors[:1])
         if isinstance(kind.health.check(observation), Broken | Unmanageable):
-            return ImportResult(skipped=(Skipped(source, "not usable, so it cannot be adopted unchanged"),))
+            return ImportResult(skipped=(Skipped(source, _NOT_USABLE),))
+        if errors:
+            raise errors[0]
         identity = {**dict(zip(_IDENTITY_FIELDS, name.parts[:-1], strict=False)), "name": name.parts[-1]}
         try:
             found = self._without_policies(kind, target, observed_spec(kind, identity, observation), observation)
             found = self._without_claimed_bindings(kind, target, found, observation)
         except NotReadable as error:
-            return ImportResult(not_visible=not_visible or (Gap(source, str(error)),))
+            return ImportResult(not_visible=(Gap(source, str(error)),))
         except NotConvertible as error:
-            skipped = () if errors else (Skipped(source, str(error), is_failure=True),)
-            return ImportResult(skipped=skipped, not_visible=not_visible)
+            return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),))
         if managed_names(kind, found.spec) != (name,):
-            return ImportResult(not_visible=not_visible or (Gap(source, "its arguments cannot be read"),))
+            return ImportResult(not_visible=(Gap(source, "its arguments cannot be read"),))
         unknown = ", ".join(find_unknown(kind, found.spec, observation, self.scope.harmless))
         if name.parts[-1] in kind.adoption.builtin_names and found.values == identity and not unknown:
             return ImportResult(skipped=(Skipped(source, SYSTEM_OBJECT),))
         try:
             role = await role_for_object(self.scope, kind, target, found.spec, owner)
         except NoUsableRole as error:
-            return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),), not_visible=not_visible)
+            return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),))
         self.reserved.update(reserved_hashes(self.scope, kind, target, found.spec))
         spec = {**found.values, **self.scope.use_role(role.name)}
         notes = (*found.notes, *role.notes)
-        if errors:
-            notes += ("Some fields may be missing, because the role could not read them.",)
         not_shown = _find_not_shown(kind, found, observation)
         if not_shown:
             notes += (f"Snowflake does not show {', '.join(not_shown)}. Declare the values that the object has.",)
@@ -239,7 +271,7 @@ class ObjectImporter:
         failures = tuple(Skipped(source, each, is_failure=True) for each in found.left_out)
         failures += tuple(report_omitted(self.scope, kind, source, observation))
         unshown = tuple(NotShown(source, property_name) for property_name in not_shown)
-        left_out = ImportResult(skipped=failures, not_visible=not_visible, not_shown=unshown)
+        left_out = ImportResult(skipped=failures, not_shown=unshown)
         return ImportResult.merge((_with_unknown_properties(resource, unknown), left_out))
 
     def _without_policies(

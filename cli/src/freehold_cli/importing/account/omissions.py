@@ -30,9 +30,7 @@ async def report_bundles(scope: ImportScope) -> ImportResult:
     try:
         (row,) = await scope.reader.query(sql.sql("SELECT SYSTEM$SHOW_ACTIVE_BEHAVIOR_CHANGE_BUNDLES() AS BUNDLES"))
     except SnowflakeError as error:
-        if not error.is_rejection:
-            raise
-        return ImportResult(not_visible=(Gap("behavior change bundles", str(error)),))
+        return ImportResult(not_visible=(Gap.of("behavior change bundles", error),))
     failures = []
     for bundle in orjson.loads(str(row["bundles"])):
         name = f"bundle_{bundle['name']}"

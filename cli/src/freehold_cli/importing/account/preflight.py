@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed
@@ -19,6 +19,7 @@ from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.registry import kind_of
 from freehold.snowflake.planner.role_script import ScriptGrant
 from freehold.snowflake.tenancy.allowlists import ADMINISTRATOR_ROLES
+from freehold_cli.account.gaps import merge_by_cause
 from freehold_cli.account.reader import TAG
 from freehold_cli.importing.account.details import Details
 from freehold_cli.importing.account.needs import MANAGE_GRANTS, Needs, find_needs
@@ -81,6 +82,7 @@ class Script:
 
 async def plan_script(scope: ImportScope) -> Script:
     """Return the script for the selection. Only queries are sent. Raises as `read_account` does."""
+    scope = replace(scope, is_preflight=True)
     script = await _plan_grants(scope)
     if script.statements and script.role.name in set(SYSTEM_ROLES) - {"ACCOUNTADMIN"}:
         problem = (
@@ -100,6 +102,8 @@ async def plan_script(scope: ImportScope) -> Script:
         script.problems.append(
             f"the grants of {format_names(unread)} cannot all be read; check what each role in the script inherits"
         )
+    failed = (gap for gap in (*scope.inventory.gaps, *sorted(scope.gaps)) if not gap.needs_privileges)
+    script.problems += (f"could not read {gap}" for gap in merge_by_cause(failed))
     return script
 
 

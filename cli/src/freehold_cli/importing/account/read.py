@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Sequence
 from dataclasses import replace
 
 from freehold.snowflake.access.listed_grant import Principal
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, Scope
 from freehold_cli.account.gaps import Gap, merge_by_cause
 from freehold_cli.account.inventory import ListedObject, ListedType
@@ -16,10 +16,10 @@ from freehold_cli.importing.access.read import read_access
 from freehold_cli.importing.account.bindings import BindingImporter
 from freehold_cli.importing.account.details import Details
 from freehold_cli.importing.account.needs import describe_filtered, find_needs
-from freehold_cli.importing.account.objects import ObjectImporter, kinds_by_listing
+from freehold_cli.importing.account.objects import ObjectImporter
 from freehold_cli.importing.account.omissions import report_bundles, report_unread_bindings
 from freehold_cli.importing.account.scope import ImportScope
-from freehold_cli.importing.result import ImportResult
+from freehold_cli.importing.result import ImportedResource, ImportResult
 from freehold_cli.options import DEFAULT_REPORT_ROLE
 
 
@@ -32,7 +32,7 @@ async def read_account(scope: ImportScope) -> ImportResult:
 
     Raises:
         NothingSelected: A name in the selection is misspelled, or its object is not visible.
-        SnowflakeError: The login failed, or Snowflake is unavailable.
+        LoginFailed: The login is lost.
     """
     await check_selection(scope)
     reader, details = scope.reader, Details(scope)
@@ -46,7 +46,7 @@ async def read_account(scope: ImportScope) -> ImportResult:
         imported,
         await report_unread_bindings(scope, imported.resources),
         await report_bundles(scope),
-        await BindingImporter(scope, details, objects.reserved).read(objects.separated),
+        await BindingImporter(scope, details, objects.reserved, objects.omitted).read(objects.separated),
         await read_access(
             reader,
             scope.selection,
@@ -55,25 +55,37 @@ async def read_account(scope: ImportScope) -> ImportResult:
             scope.claimed.claims,
             excluded,
             provisioners=scope.provisioners,
+            may_be_provisioner=scope.claimed.may_be_provisioner,
         ),
     ]
-    not_visible = (*await describe_filtered(scope, await find_needs(scope, details)), *await describe_gaps(scope))
     types = tuple(each for each, _ in await objects_without_kind(scope))
+    not_visible = (*await describe_filtered(scope, await find_needs(scope, details)), *await describe_gaps(scope))
     result = ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
-    return replace(result, not_visible=tuple(merge_by_cause(result.not_visible)))
+    return replace(
+        result,
+        resources=tuple(resource for resource in result.resources if not _is_dropped(scope, resource)),
+        not_visible=tuple(merge_by_cause(result.not_visible)),
+    )
+
+
+def _is_dropped(scope: ImportScope, resource: ImportedResource) -> bool:
+    """Return True for an object that was read before it or its container was dropped. It would be created again."""
+    kind = KINDS[resource.kind]
+    return not kind.has_bindings and scope.inventory.is_dropped(kind.object_type, resource.name)
 
 
 async def describe_gaps(scope: ImportScope) -> tuple[Gap, ...]:
     """Return a gap for everything that the listings so far may lack."""
-    reader, gaps = scope.reader, [*scope.claimed.not_visible, *_failed_listings(scope)]
-    if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
-        subject = f"objects on which role {reader.session.role} has no privilege"
-        gaps.append(Gap(f"{subject}; to list them, use a role with RESOLVE ALL or MANAGE GRANTS"))
-    return tuple(gaps)
+    reader, gaps = scope.reader, [*scope.claimed.not_visible, *scope.inventory.gaps]
+    subject = f"objects on which role {reader.session.role} has no privilege"
+    with scope.recording(subject):
+        if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):
+            gaps.append(Gap(f"{subject}; to list them, use a role with RESOLVE ALL or MANAGE GRANTS"))
+    return (*gaps, *sorted(scope.gaps))
 
 
 async def check_selection(scope: ImportScope) -> None:
-    """Raise NothingSelected if a name in the selection matches no object."""
+    """Raise NothingSelected if a name in the selection matches no object. After a failed listing, it may match one."""
     selection = scope.selection
     patterns = (
         *(("--database", each, "DATABASE", Selection(databases=(each,))) for each in selection.databases),
@@ -81,9 +93,10 @@ async def check_selection(scope: ImportScope) -> None:
         *(("--role", each, "ROLE", Selection(roles=(each,))) for each in selection.roles),
         *(("--owner", each, "ROLE", Selection(roles=(each,))) for each in selection.owners),
     )
-    listings = {kinds[0].object_type: listed for listed, kinds in kinds_by_listing().items()}
     for option, pattern, type_, alone in patterns:
-        if not any(alone.has_object(type_, each.parts) for each in await scope.inventory.objects(listings[type_])):
+        found = await _list_candidates(scope, type_, alone)
+        has_gap = scope.inventory.has_gap(kind_of(type_)) or scope.inventory.has_gap(kind_of("DATABASE"))
+        if not (has_gap or any(alone.has_object(type_, each.parts) for each in found)):
             text = pattern if isinstance(pattern, str) else ".".join(pattern)
             raise NothingSelected(
                 f"{option}: no {type_.lower()} that role {scope.reader.session.role} can see matches {text}; check the "
@@ -91,18 +104,26 @@ async def check_selection(scope: ImportScope) -> None:
             )
 
 
-def _failed_listings(scope: ImportScope) -> Iterator[Gap]:
-    managed = {each.keywords for each in kinds_by_listing()}
-    return (Gap(types.lower(), why) for types, why in scope.inventory.failures.items() if types in managed)
+async def _list_candidates(scope: ImportScope, object_type: str, selection: Selection) -> Sequence[ListedObject]:
+    """Return the objects that a selection may match. Schemas are listed only in the databases that it names."""
+    inventory = scope.inventory
+    if object_type != "SCHEMA":
+        return await inventory.objects(kind_of(object_type))
+    databases = [found.parts for found in await inventory.databases() if selection.reaches_database(found.parts[0])]
+    listings = await scope.progress.map("Listing objects", inventory.schemas, databases)
+    return [schema for listing in listings for schema in listing]
 
 
 async def objects_without_kind(scope: ImportScope) -> tuple[tuple[str, ListedObject], ...]:
-    """Return each selected object that no kind manages, with its type. A type that cannot be listed is omitted."""
+    """Return each selected object that no kind manages, with its type. A type that Snowflake refuses is omitted."""
     if scope.selection.kinds and len(scope.selection.kinds) < len(KINDS):
         return ()
     managed = {each.securable for each in KINDS.values()}
     types = [
-        (each.keyword, ListedType(each.plural, Scope.SCHEMA if each.scope is Scope.SCHEMA else Scope.ACCOUNT))
+        (
+            each.keyword,
+            ListedType(each.plural, Scope.SCHEMA if each.scope is Scope.SCHEMA else Scope.ACCOUNT, is_optional=True),
+        )
         for each in SECURABLES.values()
         if each.keyword not in managed and (each.plural in SCHEMA_LISTINGS or each.scope is Scope.ACCOUNT)
     ]

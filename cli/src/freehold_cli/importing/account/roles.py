@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from freehold.base.concurrency import run_concurrently
 from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, OWNERSHIP, Grant
-from freehold_cli.account.grant_listings import GrantReader
+from freehold_cli.account.grant_listings import GrantReader, Listing
 from freehold_cli.account.reader import AccountReader
 
 K = TypeVar("K")
@@ -41,14 +41,18 @@ def _once(read: Callable[[K], Coroutine[Any, Any, V]]) -> Callable[[K], Awaitabl
 
 
 class RoleGrants:
-    """Sends each listing once. A grant that cannot be read counts as missing. Methods raise as `GrantReader` does.
+    """Sends each listing once. A grant that is hidden from the role counts as missing.
+
+    So does one whose listing fails, unless `is_strict`. The error is then raised instead of the answer False, which
+    would give a resource another useRole.
 
     Attributes:
         listings: Has the listings that could not be read.
         grants_to: Returns the roles of a grantee, and its privileges on the account and on account-level objects.
     """
 
-    def __init__(self, reader: AccountReader) -> None:
+    def __init__(self, reader: AccountReader, *, is_strict: bool) -> None:
+        self._is_strict = is_strict
         self.listings = GrantReader(reader.query, reader.session.role)
         self.grants_to = _once(self._read_grants_to)
         self._grants_on = _once(self.listings.grants_on)
@@ -61,11 +65,21 @@ class RoleGrants:
     async def has(self, role: Principal, grant: Grant) -> bool:
         """Return True if a role has a privilege. On a database or schema, any privilege counts."""
         # SHOW GRANTS ON ACCOUNT may be incomplete, so account privileges are also looked up by role.
-        return await self._search((role, await self._holders(grant), None if grant.parts else grant))
+        if await self._search((role, await self._holders(grant), None if grant.parts else grant)):
+            return True
+        if grant.parts:
+            self._raise_if_failed([Listing.on(grant)])
+        return False
+
+    def _raise_if_failed(self, listings: Iterable[Listing]) -> None:
+        for listing in listings:
+            if self._is_strict and listing in self.listings.failed:
+                raise self.listings.failed[listing].with_traceback(None)
 
     async def roles_with(self, grant: Grant) -> set[Principal]:
         """Return the account roles that have a privilege."""
         found, latest = set[Principal](), await self._holders(grant)
+        self._raise_if_failed([Listing.on(grant)])
         while latest := frozenset(each for each in latest - found if each.type == "ROLE"):
             found |= latest
             listings = await run_concurrently([partial(self.listings.members_of, each) for each in sorted(latest)])
@@ -97,4 +111,6 @@ class RoleGrants:
             if any(each.grant == privilege for each in grants):
                 return True
             latest = {role for each in grants if (role := each.granted_role) and role.parts[:-1] in containers} - seen
+        if not latest:
+            self._raise_if_failed(map(Listing.to, sorted(seen)))
         return bool(latest)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, partial
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
@@ -19,7 +20,8 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.unknown_properties import HarmlessValues
 from freehold.snowflake.planner.protection import separate_kinds
 from freehold.snowflake.sql.securables import Scope
-from freehold_cli.account.inventory import Inventory, ListedObject, ListedType, is_system_database
+from freehold_cli.account.gaps import Gap, is_refusal, raise_if_login_lost
+from freehold_cli.account.inventory import Inventory, ListedObject, ListedType, is_local_database, is_system_database
 from freehold_cli.account.reader import AccountReader, Progress
 from freehold_cli.account.selection import Selection
 from freehold_cli.importing.account.claimed import Claimed
@@ -28,7 +30,8 @@ from freehold_cli.importing.account.roles import RoleGrants
 LOGIN_REASON = "the ProviderConfig logs in with it"
 
 _MAX_DATABASE_LISTINGS = 5
-"""For more selected databases than this, one listing of the whole account is faster."""
+"""One listing of the whole account is faster if more databases than this are selected, and they are most of all."""
+_REPLICATION_DATABASES = ListedType("REPLICATION DATABASES", Scope.ACCOUNT, is_optional=True)
 
 
 @dataclass(frozen=True)
@@ -40,6 +43,8 @@ class ImportScope:
         provider_user: Its user. None if it is not known.
         harmless: The values of unknown properties that it accepts.
         warehouse: The warehouse in its spec. If the spec is not known, that of the login.
+        is_preflight: A grant that cannot be read counts as missing, so that the script makes it.
+        gaps: Those that `recording` has collected.
     """
 
     reader: AccountReader
@@ -51,6 +56,16 @@ class ImportScope:
     provider_user: str | None = None
     harmless: HarmlessValues = field(default_factory=HarmlessValues)
     warehouse: str | None = None
+    is_preflight: bool = False
+    gaps: set[Gap] = field(default_factory=set)
+
+    @contextmanager
+    def recording(self, subject: str) -> Iterator[None]:
+        """Record a query that fails within the context as a gap, and continue after the context."""
+        try:
+            yield
+        except SnowflakeError as error:
+            self.gaps.add(Gap.of(subject, error))
 
     @property
     def role(self) -> Principal:
@@ -65,7 +80,7 @@ class ImportScope:
     @cached_property
     def roles(self) -> RoleGrants:
         """The grants that decide which role can read and manage an object."""
-        return RoleGrants(self.reader)
+        return RoleGrants(self.reader, is_strict=not self.is_preflight)
 
     async def find_warehouse(self) -> str | None:
         """Return the exact name of the warehouse of Freehold's sessions, or None. It need not exist."""
@@ -80,11 +95,12 @@ class ImportScope:
             rows = await self.reader.query(sql.sql("DESCRIBE USER {name}", name=sql.identifier(self.user)))
             values = [each.get("value") for each in rows if each.get("property") == "DEFAULT_WAREHOUSE"]
         except SnowflakeError as error:
-            if not error.is_rejection:
-                raise
+            raise_if_login_lost(error)
             # Only the user and its owner can describe it, but MANAGE GRANTS fills its row in SHOW USERS.
             users = await self.inventory.objects(kind_of("USER"))
             values = [each.row.get("default_warehouse") for each in users if each.parts == (self.user,)]
+            if not any(values) and (self.inventory.has_gap(kind_of("USER")) or not is_refusal(error)):
+                raise
         return next((unquote(str(each)) for each in values if each not in (None, "", "null")), None)
 
     @property
@@ -133,18 +149,23 @@ class ImportScope:
 
     async def _in_databases(self, listed: ListedType) -> Sequence[ListedObject]:
         databases = await self.inventory.databases()
-        names = {each.parts for each in databases if self.selection.reaches_database(each.parts[0]) and _is_local(each)}
+        selected = (database for database in databases if self.selection.reaches_database(database.parts[0]))
+        names = {database.parts for database in selected if is_local_database(database)}
         names -= await self._replicas()
-        is_most = len(names) > _MAX_DATABASE_LISTINGS or (names and self.selection.is_whole_account)
+        if self.inventory.has_gap(_REPLICATION_DATABASES):
+            # Any database may be a replica, whose contents must not be adopted.
+            return ()
+        is_most = len(names) > max(_MAX_DATABASE_LISTINGS, len(databases) / 2)
         # Without that column, the listing of the account would have one statement for each database, selected or not.
-        if is_most and listed.database_column:
+        if (is_most or (names and self.selection.is_whole_account)) and listed.database_column:
             return [each for each in await self.inventory.objects(listed) if each.parts[:1] in names]
-        return [each for name in sorted(names) for each in await self.inventory.objects(listed, name)]
+        listings = await self.progress.map("Listing objects", partial(self.inventory.objects, listed), sorted(names))
+        return [found for listing in listings for found in listing]
 
     async def _replicas(self) -> set[tuple[str, ...]]:
         """Return the names of the secondary databases, whose origin in SHOW DATABASES is not documented."""
         account = await self.reader.snowflake.account_key(self.reader.settings)
-        replicated = await self.inventory.objects(ListedType("REPLICATION DATABASES", Scope.ACCOUNT))
+        replicated = await self.inventory.objects(_REPLICATION_DATABASES)
         return {each.parts for each in replicated if is_local_replica(each.row, account)}
 
 
@@ -163,11 +184,3 @@ def is_system_object(kind: Kind, listed: ListedObject) -> bool:
 def describe(object_type: str, name: Name) -> str:
     """Return an object as messages name it, such as `schema SALES.RAW`."""
     return f"{object_type.lower()} {with_arguments(qualified_as_needed(name.parts), name.arguments)}"
-
-
-def _is_local(database: ListedObject) -> bool:
-    """Return False if a share, a primary database, an application or a user provides the contents of a database."""
-    row = database.row
-    return row.get("kind", "STANDARD") == "STANDARD" and not (
-        row.get("origin") or is_system_database(database.parts[0])
-    )

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from freehold.snowflake.access.coverage import Coverage
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold_cli.account.gaps import Gap, merge_by_cause
-from freehold_cli.account.grant_listings import GrantReader
 from freehold_cli.account.grants import AccountGrants
 from freehold_cli.account.inventory import ListedObject
 from freehold_cli.account.selection import Selection
@@ -49,8 +48,7 @@ async def find_unmanaged(scope: ImportScope) -> Unmanaged:
     objects = [*await ObjectImporter(scope, details).unclaimed(), *await objects_without_kind(scope)]
     attached = await BindingImporter(scope, details, reserved=()).read()
     unread = {*attached.not_visible, *(Gap(failure.source, failure.reason) for failure in attached.failures)}
-    listing = GrantReader(scope.reader.query, scope.reader.session.role)
-    account = AccountGrants(listing, scope.inventory, scope.progress)
+    account = AccountGrants.of(scope.reader, scope.progress, scope.inventory)
     grants = await _unmanaged_grants(scope, account) if any(map(scope.selection.has_kind, GRANT_KINDS)) else []
     gaps = (*await describe_gaps(scope), *merge_by_cause(sorted(unread)), *account.reader.gaps)
     return Unmanaged(

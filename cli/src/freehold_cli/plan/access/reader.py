@@ -33,7 +33,7 @@ from freehold.snowflake.grants.grant import CONTAINER_TYPES, Grant, parse_row
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.securables import LISTED_TYPES
 from freehold_cli.access.hierarchy import walk
-from freehold_cli.account.grant_listings import GrantReader
+from freehold_cli.account.grant_listings import GrantReader, Listing
 from freehold_cli.account.grants import STEP, is_shared_database
 from freehold_cli.account.reader import Progress
 from freehold_cli.dry_run.changes import ObjectName
@@ -341,7 +341,7 @@ class AccessReader:
 
     async def _list(self, query: Sql, subject: str) -> Sequence[Row]:
         """Return the rows of a SHOW statement. If it fails, return none; the problem is recorded under `subject`."""
-        return await self._listings.read(query, subject) or ()
+        return await self._listings.read(query, Listing(subject)) or ()
 
 
 def _is_existing_user(principal: Principal) -> bool:

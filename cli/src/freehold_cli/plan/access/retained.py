@@ -23,7 +23,7 @@ from freehold.snowflake.access.listed_grant import ListedGrant, Principal, parse
 from freehold.snowflake.client.effects import Disabled
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
-from freehold_cli.account.grant_listings import GrantReader
+from freehold_cli.account.grant_listings import GrantReader, Listing
 from freehold_cli.dry_run.reconciler import DryRun
 from freehold_cli.manifests.locations import locate_value
 from freehold_cli.plan.access.section import TAG
@@ -103,7 +103,7 @@ class RetainedAccess:
     async def _read_enabled_user(self, key: Key, listings: GrantReader) -> list[AccessChange]:
         """Return a line with the roles of a deleted User's Snowflake user, or no line if that user is disabled."""
         user = self._claimed_user(key)
-        rows = await listings.read(sql.sql("SHOW USERS"), "users") or ()
+        rows = await listings.read(sql.sql("SHOW USERS"), Listing("users")) or ()
         if user in parse_disabled(rows):
             return []
         summary = f"stays enabled although {key} is deleted"

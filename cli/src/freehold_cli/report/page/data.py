@@ -44,6 +44,7 @@ def build_data(snapshot: Snapshot, findings: list[Finding], changes: Changes | N
         "login": f"user {snapshot.login_user} with role {snapshot.login_role}",
         "hasCluster": snapshot.has_cluster,
         "incomplete": snapshot.incomplete,
+        "unread": snapshot.unread,
         "limits": snapshot.limits,
         "howToGetGraphs": HOW_TO_GET_GRAPHS,
         "grantCount": len(snapshot.graph.grants),

@@ -16,7 +16,7 @@ from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.sql.securables import INSTANCE
 from freehold_cli.access.hierarchy import walk
-from freehold_cli.account.grant_listings import GrantReader
+from freehold_cli.account.grant_listings import GrantReader, Listing
 from freehold_cli.account.grants import STEP, AccountGrants
 from freehold_cli.account.inventory import Inventory, ListedObject
 from freehold_cli.account.reader import AccountReader, Progress
@@ -144,7 +144,7 @@ class TeamReader:
         names = {each.parts[0] for each in owned.values() if each.type == "INTEGRATION"}
         if not names:
             return []
-        rows = await self._grants.read(sql.keywords("SHOW SECURITY INTEGRATIONS"), "security integrations")
+        rows = await self._grants.read(sql.keywords("SHOW SECURITY INTEGRATIONS"), Listing("security integrations"))
         return [
             f"the team's security integration {row['name']} may allow logins; disable it or transfer its ownership"
             for row in rows or ()

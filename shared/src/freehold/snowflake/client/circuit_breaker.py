@@ -162,6 +162,11 @@ class CircuitBreakers:
         self._random = random
         self._entries: dict[str, _BreakerEntry] = {}
         self._listeners: list[Callable[[str], None]] = []
+        self._is_enabled = True
+
+    def disable(self) -> None:
+        """From now on, allow every statement. A command that continues after a failed read cannot wait a minute."""
+        self._is_enabled = False
 
     def add_listener(self, listener: Callable[[str], None]) -> None:
         """Register a callback that receives the ProviderConfig's name when its breaker opens or closes."""
@@ -173,6 +178,8 @@ class CircuitBreakers:
         A caller that started before the change still has the old settings. It gets a throwaway breaker, so its failures
         do not affect the new one.
         """
+        if not self._is_enabled:
+            return CircuitBreaker(lambda: None, self._clock, self._random)
         entry = self._entries.get(settings.provider)
         if entry is not None and entry.login.same_login(settings):
             if settings.as_of < entry.login.as_of:

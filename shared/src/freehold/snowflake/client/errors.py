@@ -16,6 +16,9 @@ from freehold.snowflake.sql.remedies import account_grant_remedy
 
 STATEMENT_TIMED_OUT = 630
 
+UNSUPPORTED_FEATURE = 2
+"""The edition of the account lacks the feature that a statement names."""
+
 OUTCOME_UNKNOWN_NUMBERS = frozenset({603, 604, STATEMENT_TIMED_OUT})
 """Errors after which the statement may still have run: internal error, canceled and timed out."""
 
@@ -106,6 +109,7 @@ class SnowflakeError(Exception):
         message: Error message with secrets redacted.
         query_id: ID in Snowflake's query history.
         remedy: Suggested fix, or empty if the message is sufficient. Callers may replace it with a better one.
+        statement: The query that failed, with secrets redacted. Empty for a write or a login.
     """
 
     def __init__(
@@ -124,6 +128,7 @@ class SnowflakeError(Exception):
         self.query_id = query_id
         self.error_class = error_class or classify(number, sqlstate, message)
         self.remedy = suggest_remedy(number, message)
+        self.statement = ""
 
     @property
     def outcome_known(self) -> bool:
@@ -230,6 +235,7 @@ class ListingTimedOut(OutcomeUnknown):
     def __init__(self, query: sql.Sql, query_id: str | None = None) -> None:
         message = f"{query} reached the statement timeout"
         super().__init__(message, number=STATEMENT_TIMED_OUT, sqlstate="57014", query_id=query_id)
+        self.statement = str(query)
 
 
 def is_unlisted(error: SnowflakeError) -> bool:

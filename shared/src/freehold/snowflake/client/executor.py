@@ -191,7 +191,11 @@ class Executor:
         if query.text.startswith(WRITE_VERBS):
             raise TypeError(f"a write must be sent with `execute` and a WriteTag: {query}")
         tag_text = tag.render(self._installation, settings.query_tag) if tag else None
-        return await session.connection.execute(query, tag_text, None)
+        try:
+            return await session.connection.execute(query, tag_text, None)
+        except SnowflakeError as error:
+            error.statement = str(query)
+            raise
 
     def _raise_if_failed(self, settings: ConnectionSettings, statement: Sql) -> None:
         failure = self._failed_listings.get((settings.provider, settings.role, statement.text))

@@ -155,14 +155,13 @@ async def test_future_grant_of_another_role_keeps_a_schema_out_of_a_pattern() ->
     assert {"type": "TABLE", "name": "D.S.T4", "level": "Read"} in objects
 
 
-async def test_cut_listing_is_completed_by_object_and_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_role_whose_listing_is_cut_is_left_out_and_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(grant_listings, "SHOW_ROW_LIMIT", 6)
     estate = granted_account()
     estate.rewrite_rows = lambda text, rows: rows[:6] if text == 'SHOW GRANTS TO ROLE "READER"' else rows
     result = await read(estate, roles=("READER",))
-    assert role_access(result)["READER"]["schemas"] == READ_S["schemas"]
-    assert "grants to ROLE READER" in [each.source for each in result.failures]
-    assert "could not all be read" in result.resources[0].notes[0]
+    assert "READER" not in role_access(result)
+    assert [gap.subject for gap in result.not_visible] == ["grants to ROLE READER"]
 
 
 async def test_role_that_sees_only_some_objects_writes_no_pattern() -> None:

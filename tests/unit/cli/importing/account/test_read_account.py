@@ -12,7 +12,7 @@ import pytest
 
 from freehold.base.identity import Identity, Name
 from freehold.claims.store import parse_claim
-from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
+from freehold.snowflake.client.errors import LoginFailed, OutcomeUnknown, SnowflakeError
 from freehold.snowflake.client.reads import show_cache
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
@@ -326,12 +326,12 @@ async def test_constraints_and_policy_arguments_cost_no_statement_for_each_objec
 
 async def test_outage_fails_the_import() -> None:
     def fail(text: str, rows: Sequence[Row]) -> Sequence[Row]:
-        if text.startswith("SHOW PARAMETERS"):
+        if text.startswith(("SHOW PARAMETERS", "SELECT 1")):
             raise OutcomeUnknown("no response")
         return rows
 
     (rig := account()).rewrite_rows = fail
-    with pytest.raises(SnowflakeError):
+    with pytest.raises(LoginFailed):
         await read(rig)
 
 

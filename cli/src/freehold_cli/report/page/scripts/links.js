@@ -65,8 +65,9 @@ function factOf(entity, name) {
 const NAMES_IN_ANSWER = 16;
 
 /** Return the card with the one sentence that answers the question of a view, and the entities that it counts. */
-function answerCard({ sentence, names = [], remarks, tools }) {
-  const incomplete = report.incomplete.length > 0 && "The report is incomplete, so this answer may be too.";
+function answerCard({ sentence, names = [], remarks, tools, countsObjects = true }) {
+  const hasGap = report.unread.some((topic) => countsObjects || topic !== "objects");
+  const incomplete = hasGap && "The report is incomplete, so this answer may be too.";
   const notes = separated([incomplete, ...remarks].filter(Boolean), " ");
   const more = names.length > NAMES_IN_ANSWER && muted(`and ${formatNumber(names.length - NAMES_IN_ANSWER)} more`);
   const list = names.length > 0 && html("p", { class: "names" }, names.slice(0, NAMES_IN_ANSWER).map(link), more);

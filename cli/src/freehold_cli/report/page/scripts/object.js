@@ -70,9 +70,10 @@ function objectView(object, parameters) {
   const tools = dropDown({ id: "privilege", label: "Privilege", options, value: privilege, choose });
   const neighborhood = findAccess(question);
   const names = question.users.map((each) => each.principal);
+  const sentence = summarize(question, neighborhood);
   return [
     titleOf(object),
-    answerCard({ sentence: summarize(question, neighborhood), names, remarks: remarksOn(question), tools }),
+    answerCard({ sentence, names, remarks: remarksOn(question), tools, countsObjects: Boolean(question.onContents) }),
     accessGraph(question, neighborhood),
     accessTables(question),
     objectDetails(object),

@@ -71,7 +71,8 @@ class Account:
 
         def before(text: str) -> None:
             if re.match(pattern, text):
-                raise ERRORS[error]()
+                failure = ERRORS[error]()
+                raise failure
 
         self.before = before
 

@@ -224,11 +224,13 @@ def test_access_answers_despite_a_failed_read(account: Account, question: tuple[
 
 
 @pytest.mark.parametrize("option", ["--database=logistics", "--schema=logistics.raw"])
-def test_import_of_one_database_lists_only_policies_and_tags_in_the_account(account: Account, option: str) -> None:
+def test_import_of_one_database_lists_only_attachable_objects_in_the_account(account: Account, option: str) -> None:
     run = account.run("import", option)
     assert run.exit_code == 0, run.text
     in_account = [statement for statement in run.sent if statement.endswith(" IN ACCOUNT")]
-    assert not [statement for statement in in_account if not re.match("SHOW (.* POLICIES|TAGS) ", statement)]
+    assert not [
+        statement for statement in in_account if not re.match("SHOW (.* POLICIES|TAGS|EVENT TABLES) ", statement)
+    ]
 
 
 def test_name_is_not_called_misspelled_after_a_failed_listing(account: Account) -> None:

@@ -11,7 +11,7 @@ from freehold.base.identity import Identity, Name
 from freehold.snowflake.access.listed_grant import Principal
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS, kind_of
-from freehold.snowflake.model.capabilities import Broken, FoundBinding, Unmanageable
+from freehold.snowflake.model.capabilities import Broken, FoundBinding, Pending, Unmanageable
 from freehold.snowflake.model.kind import SESSION_COLUMNS, Kind
 from freehold.snowflake.model.observation import Observation, UnrecognizedRow
 from freehold.snowflake.model.property import Change, Target, item_attributes
@@ -240,7 +240,8 @@ class ObjectImporter:
         errors: Sequence[SnowflakeError],
     ) -> ImportResult:
         source, target = describe(kind.object_type, name), kind.target_for(name)
-        if isinstance(kind.health.check(observation), Broken | Unmanageable):
+        health = kind.health.check(observation)
+        if isinstance(health, Broken | Unmanageable):
             return ImportResult(skipped=(Skipped(source, _NOT_USABLE),))
         if errors:
             raise errors[0]
@@ -251,6 +252,9 @@ class ObjectImporter:
         except NotReadable as error:
             return ImportResult(not_visible=(Gap(source, str(error)),))
         except NotConvertible as error:
+            if isinstance(health, Pending):
+                # A database whose share was withdrawn no longer names the share.
+                return ImportResult(skipped=(Skipped(source, _NOT_USABLE),))
             return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),))
         if managed_names(kind, found.spec) != (name,):
             return ImportResult(not_visible=(Gap(source, "its arguments cannot be read"),))

@@ -46,6 +46,11 @@ def compare(before: Snapshot, after: Snapshot) -> Changes:
         for snapshot, name, effect in ((before, "The earlier snapshot", "gained"), (after, "This report", "lost"))
         if snapshot.incomplete
     ]
+    if before.lacks_user_privileges != after.lacks_user_privileges:
+        warnings.append(
+            "Only one of the two reports has the privileges that are granted directly to users, so they appear as "
+            "changes. Use the same role for both."
+        )
     lines += (AccessChange(None, each.name, (), f"is a new {each.type.lower()}") for each in _own(after, created))
     for each in _own(before, dropped):
         # The plan has this line only for a user who could log in.

@@ -26,7 +26,7 @@ from freehold_cli.report.output_file import check_writable, write_private
 from freehold_cli.report.page import render
 from freehold_cli.report.reader import read_snapshot
 from freehold_cli.report.review import Finding, review
-from freehold_cli.report.snapshot import Snapshot
+from freehold_cli.report.snapshot import WITHOUT_USER_PRIVILEGES, Snapshot
 from freehold_cli.report.snapshot_file import InvalidSnapshot, dump_snapshot, load_snapshot
 
 
@@ -127,6 +127,8 @@ def _print_summary(stream: Console, snapshot: Snapshot, findings: list[Finding],
     width = max(len(each.title) for each in findings)
     title = console.escape_unprintable(f"Account {snapshot.account}: {', '.join(counts)}")
     sections = [Section(title, [f"{each.title.ljust(width)}   {_count_rows(each)}" for each in findings])]
+    if snapshot.lacks_user_privileges:
+        sections.append(Section("Note", [WITHOUT_USER_PRIVILEGES]))
     if changes:
         items = access_items(changes.access) or ["No change was found."]
         sections.append(Section(f"Changes since {changes.since:%Y-%m-%d %H:%M %Z}", items))

@@ -27,7 +27,7 @@ from freehold_cli.account.login.session import Login
 from freehold_cli.account.reader import TAG, AccountReader, Progress
 from freehold_cli.account.selection import Selection
 from freehold_cli.report.declarations import S, with_declarations
-from freehold_cli.report.snapshot import Securable, Snapshot, User, UserDetails, build_graph
+from freehold_cli.report.snapshot import WITHOUT_USER_PRIVILEGES, Securable, Snapshot, User, UserDetails, build_graph
 
 _OBJECT_TYPES = ("WAREHOUSE", "DATABASE", "SCHEMA", "TABLE", "VIEW")
 _UNSHARED_KINDS = ("APPLICATION", "APPLICATION PACKAGE", "PERSONAL DATABASE")
@@ -184,18 +184,29 @@ async def _read_grants(
 
 async def _with_gaps(snapshot: Snapshot, reader: AccountReader, account: AccountGrants) -> Snapshot:
     role = reader.session.role
-    gaps = account.gaps
+    has_any = partial(reader.snowflake.has_account_privilege, reader.settings, tag=TAG)
+    gaps = []
     sentences = []
-    unread = account.reader.unread
-    for keywords, _ in account.inventory.failures:
-        unread.update(_TOPICS.get(keywords, (Topic.OBJECTS,)))
+    unread = set[Topic]()
     try:
-        if missing := await _find_missing_privileges(reader):
-            sentences.append(missing[0])
-            unread.update(missing[1])
+        sees_all = await has_any({"MANAGE GRANTS"})
+        missing = [] if sees_all else [privilege for privilege in REPORT_PRIVILEGES if not await has_any({privilege})]
     except SnowflakeError as error:
         gaps.append(Gap.of(f"privileges of role {role}, without which Snowflake leaves out rows", error))
         unread.update(_ALL_BUT_USERS)
+    else:
+        if missing:
+            sentences.append(
+                f"Role {role} lacks {format_names(missing)}, so Snowflake may leave out roles, objects and grants "
+                "without an error. Use --login-role with the role from `freehold role-script --report`."
+            )
+            unread.update(_ALL_BUT_USERS)
+        elif not sees_all:
+            snapshot = _without_user_privileges(snapshot, account)
+    gaps += account.gaps
+    unread.update(account.reader.unread)
+    for keywords, _ in account.inventory.failures:
+        unread.update(_TOPICS.get(keywords, (Topic.OBJECTS,)))
     if hidden := [each.name for each in snapshot.users if each.details is None]:
         sentences.append(
             f"Role {role} cannot see the state, the authentication and the last login of "
@@ -205,18 +216,8 @@ async def _with_gaps(snapshot: Snapshot, reader: AccountReader, account: Account
     return replace(snapshot, incomplete=tuple(sentences), unread=tuple(sorted(unread)))
 
 
-async def _find_missing_privileges(reader: AccountReader) -> tuple[str, frozenset[Topic]] | None:
-    """Return the sentence on the rows that Snowflake hides from the role, with their topics. None if it hides none."""
-    has_any = partial(reader.snowflake.has_account_privilege, reader.settings, tag=TAG)
-    if await has_any({"MANAGE GRANTS"}):
-        return None
-    role = reader.session.role
-    if missing := [privilege for privilege in REPORT_PRIVILEGES if not await has_any({privilege})]:
-        return (
-            f"Role {role} lacks {format_names(missing)}, so Snowflake may leave out roles, objects and grants without "
-            "an error. Use --login-role with the role from `freehold role-script --report`."
-        ), _ALL_BUT_USERS
-    return (
-        f"Role {role} cannot see privileges that are granted directly to users. To include them, use --login-role "
-        "with a role that has MANAGE GRANTS, such as SECURITYADMIN."
-    ), frozenset({Topic.USER_PRIVILEGES})
+def _without_user_privileges(snapshot: Snapshot, account: AccountGrants) -> Snapshot:
+    """Record the limit of the read-only role. The roles of a user are known from the members of each role."""
+    for user in snapshot.users:
+        account.reader.forget_hidden(user.principal)
+    return replace(snapshot, lacks_user_privileges=True, limits=(WITHOUT_USER_PRIVILEGES, *snapshot.limits))

@@ -13,6 +13,10 @@ from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.grants.grant import Grant
 from freehold_cli.account.gaps import Topic
 
+WITHOUT_USER_PRIVILEGES = (
+    "Privileges that are granted directly to users are not included, because only an administrator can list them."
+)
+
 
 @dataclass(frozen=True, slots=True)
 class Securable:
@@ -94,6 +98,8 @@ class Snapshot:
         roles: The account roles, database roles, outbound shares and applications.
         objects: The warehouses, databases, schemas, tables and views. The graph also has grants on other types.
         graph: All grants. Its principals include the users, the roles and the accounts that consume a share.
+        lacks_user_privileges: The login has the read-only role, which cannot see the privileges that are granted
+            directly to users. That is a limit and not a gap, because no harmless grant would close it.
         has_cluster: The claims of a cluster were read. If False, the declarations and the drift are not known.
         declared: The resources that declare a grant, by its grantee and the grant. See `resources_of`.
         incomplete: A sentence for everything that the login could not see or read. Empty for a complete snapshot.
@@ -110,6 +116,7 @@ class Snapshot:
     roles: tuple[Securable, ...]
     objects: tuple[Securable, ...]
     graph: AccessGraph
+    lacks_user_privileges: bool = False
     has_cluster: bool = False
     declared: Mapping[tuple[Principal, Grant], tuple[Key, ...]] = field(default_factory=dict)
     drift: tuple[Drift, ...] = ()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 from pathlib import Path
 from typing import Any
 
@@ -93,3 +94,16 @@ def test_exclusion_leaves_out_grants_and_database_roles_but_not_the_choices_of_a
     specs = str(import_specs(estate, tmp_path, "--kind=RoleAccess,DatabaseRole"))
     assert "CI_PR_" not in specs
     assert "SNOWFLAKE.SECURITY_VIEWER" in specs
+
+
+@pytest.mark.parametrize("edition", EDITIONS)
+def test_report_with_the_read_only_role_is_complete(edition: Edition, tmp_path: Path) -> None:
+    estate = installed(edition)
+    for statement in statements_of(run_cli(estate, "role-script", "--report", "--user=U").stdout):
+        estate.sql(statement)
+    estate.role = "FREEHOLD_REPORT"
+    result = run_cli(estate, "report", "--output=json", f"--out={tmp_path / 'report.json'}", has_cluster=False)
+    assert result.exit_code == 0, result.output
+    assert not re.search("not known|incomplete|warning|SECURITYADMIN", result.output)
+    assert re.search(r"Grants to PUBLIC +0\n", result.stdout), result.stdout
+    assert result.stdout.count("granted directly to users") == 1

@@ -26,7 +26,7 @@ from freehold_cli.report.changes import compare
 from freehold_cli.report.page import render
 from freehold_cli.report.reader import read_snapshot
 from freehold_cli.report.review import Cell, Path, PrincipalList, review
-from freehold_cli.report.snapshot import Snapshot
+from freehold_cli.report.snapshot import WITHOUT_USER_PRIVILEGES, Snapshot
 from freehold_cli.report.snapshot_file import dump_snapshot, load_snapshot
 from freehold_cli.status.resources import Lister
 from freehold_devstack.snowflake.engine.seed import SeedAccount
@@ -144,7 +144,12 @@ def test_role_of_the_script_only_reads_and_lacks_only_the_privileges_of_users() 
     complete = read(estate)
     estate.role = "FREEHOLD_REPORT"
     partial = read(estate)
-    assert "cannot see privileges that are granted directly to users" in partial.incomplete[0]
+    assert not partial.incomplete
+    assert not any(finding.caveat for finding in review(partial))
+    assert WITHOUT_USER_PRIVILEGES in partial.limits
+    assert WITHOUT_USER_PRIVILEGES not in complete.limits
+    (warning,) = compare(complete, load_snapshot(dump_snapshot(partial))).warnings
+    assert "Use the same role" in warning
     assert (partial.users, partial.roles, partial.objects) == (complete.users, complete.roles, complete.objects)
     missing = set(map(str, complete.graph.grants)).difference(map(str, partial.graph.grants))
     assert missing == {"SELECT ON TABLE D.S.T3 TO USER JOE"}

@@ -28,7 +28,7 @@ from freehold_cli.importing.access.read import why_left_alone
 from freehold_cli.report.changes import Changes
 from freehold_cli.report.library import HOW_TO_GET_GRAPHS
 from freehold_cli.report.review import Cell, Finding, Path, PrincipalList
-from freehold_cli.report.snapshot import Securable, Snapshot, User
+from freehold_cli.report.snapshot import WITHOUT_USER_PRIVILEGES, Securable, Snapshot, User
 
 _Json = dict[str, Any]
 _Value = TypeVar("_Value", bound=Hashable)
@@ -46,6 +46,7 @@ def build_data(snapshot: Snapshot, findings: list[Finding], changes: Changes | N
         "incomplete": snapshot.incomplete,
         "unread": snapshot.unread,
         "limits": snapshot.limits,
+        "withoutUserPrivileges": WITHOUT_USER_PRIVILEGES if snapshot.lacks_user_privileges else "",
         "howToGetGraphs": HOW_TO_GET_GRAPHS,
         "grantCount": len(snapshot.graph.grants),
         **_Encoder(snapshot).encode(findings, changes),

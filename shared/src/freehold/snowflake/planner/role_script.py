@@ -120,7 +120,7 @@ def render_report_script(role: str, user: str | None = None) -> Iterator[str]:
     role_name = sql.identifier(role)
     yield "-- Creates the role for `freehold report`. Run as ACCOUNTADMIN. Safe to run again."
     yield "-- The role can list objects, roles and users. It cannot read data or change anything."
-    yield "-- It cannot see privileges that are granted directly to users, so its report is marked as incomplete."
+    yield "-- It cannot see privileges that are granted directly to users, and its report says so."
     yield f"CREATE ROLE IF NOT EXISTS {role_name};"
     yield f"{build_account_grant(REPORT_PRIVILEGES, role)};"
     if user is not None:

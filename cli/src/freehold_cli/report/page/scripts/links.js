@@ -68,7 +68,7 @@ const NAMES_IN_ANSWER = 16;
 function answerCard({ sentence, names = [], remarks, tools, countsObjects = true }) {
   const hasGap = report.unread.some((topic) => countsObjects || topic !== "objects");
   const incomplete = hasGap && "The report is incomplete, so this answer may be too.";
-  const notes = separated([incomplete, ...remarks].filter(Boolean), " ");
+  const notes = separated([incomplete, report.withoutUserPrivileges, ...remarks].filter(Boolean), " ");
   const more = names.length > NAMES_IN_ANSWER && muted(`and ${formatNumber(names.length - NAMES_IN_ANSWER)} more`);
   const list = names.length > 0 && html("p", { class: "names" }, names.slice(0, NAMES_IN_ANSWER).map(link), more);
   const text = html("div", {}, html("p", { id: "answer" }, sentence), list, html("p", { class: "muted" }, notes));

@@ -13,6 +13,7 @@ from selenium.webdriver.common.keys import Keys
 
 from freehold.base.identifiers import qualified_as_needed, quote
 from freehold.kube.objects import Key
+from freehold_cli.account.gaps import Topic
 from freehold_cli.report import library
 from freehold_cli.report.changes import compare
 from freehold_cli.report.review import review
@@ -160,7 +161,7 @@ def test_policy_forbids_requests_and_markup(page: Page) -> None:
 
 
 def test_overview_has_the_findings_and_changes_in_light_and_dark(page: Page) -> None:
-    snapshot = replace(payroll("GRANT ROLE SYSADMIN TO USER JOE"), incomplete=())
+    snapshot = replace(payroll("GRANT ROLE SYSADMIN TO USER JOE"), incomplete=(), unread=())
     set_color_scheme(page.browser, "dark")
     page.open(snapshot, compare(payroll(), snapshot))
     assert not page.find("#incomplete").is_displayed()
@@ -174,7 +175,7 @@ def test_overview_has_the_findings_and_changes_in_light_and_dark(page: Page) -> 
 
 
 def test_incomplete_report_says_so_at_the_top_and_shows_no_zero(page: Page) -> None:
-    page.open(replace(payroll(), incomplete=("The list of roles was cut.",)))
+    page.open(replace(payroll(), incomplete=("The list of roles was cut.",), unread=tuple(Topic)))
     banner = page.find("#incomplete")
     assert (banner.rect["y"], banner.text.splitlines()[-1]) == (0, "The list of roles was cut.")
     assert {"?", "0"}.intersection(page.texts(".tile strong")) == {"?"}

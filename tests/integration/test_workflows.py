@@ -88,7 +88,9 @@ def test_environment_of_verify_workflow_is_complete_login(monkeypatch: pytest.Mo
     _check, run, cleanup = step_values(REPOSITORY / ".github/workflows/verify.yaml", "env")
     assert run == cleanup
     monkeypatch.chdir(REPOSITORY)
-    login = load_connection("verify", {name: settings.get(value, value) for name, value in run.items()})
+    for name, value in run.items():
+        monkeypatch.setenv(name, settings.get(value, value))
+    login = load_connection("verify")
     assert (login.account, login.user, login.role) == ("MYORG-TEST", "TESTER", None)
 
 

@@ -6,6 +6,7 @@ Help and shell completion import this module. See `freehold_cli.commands`.
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass
 from enum import StrEnum
 from pathlib import Path
@@ -128,6 +129,15 @@ SINCE = SharedOption(("--since",), "START", "Start of the period whose changes a
 USER = SharedOption(("--user",), "USER", "Snowflake user, written as in SQL.")
 VERBOSE = SharedOption(("--verbose",), None, "Show more details.")
 WAREHOUSE = SharedOption(("--warehouse",), "WAREHOUSE", "Snowflake warehouse, written as in SQL.")
+
+
+def exact_name(text: str) -> str:
+    """Return the exact name for one identifier in SQL syntax. Other text, such as kim@example.com, is already exact."""
+    with suppress(InvalidName):
+        name, *others = split(text)
+        if not others:
+            return name
+    return text
 
 
 def parse_name(text: str) -> str:

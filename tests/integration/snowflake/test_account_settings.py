@@ -14,6 +14,7 @@ from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import OAuthToken, Password, ProgrammaticAccessToken
 from freehold.snowflake.client.errors import RoleNotGranted, SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
+from freehold_cli.doctor.storage import check_hosts
 from freehold_devstack.snowflake.engine.faults import Fault
 from freehold_devstack.snowflake.engine.seed import Seed
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
@@ -131,6 +132,22 @@ async def test_no_download_fails_if_the_storage_host_is_looked_up_at_login(certi
         for each in (settings, settings.with_context(replace(settings.context, warehouse="W"))):
             assert len(await client.query(each, SHOW_MANY, TAG)) == INLINE_ROWS + 5
         assert [len(emulator.journal.statements(each)) for each in ("ALLOWLIST", SHOW_MANY.text)] == [1, 2]
+
+
+@pytest.mark.parametrize(
+    ("storage_host", "allowed", "status"),
+    [(None, False, "ok"), ("127.0.0.2", True, "warning"), ("127.0.0.2", False, "error")],
+    ids=["reachable", "blocked", "not allowed"],
+)
+async def test_doctor_tests_the_storage_host_without_a_large_result(
+    certificate: Certificate, storage_host: str | None, status: str, *, allowed: bool
+) -> None:
+    async with running(certificate, storage_host) as (emulator, client, settings):
+        address = f"{storage_host or 'localhost'}:{emulator.port}"
+        settings = replace(settings, allowed_hosts=(address,) if allowed else ())
+        (finding,) = [finding async for finding in check_hosts(client, settings, TAG)]
+    assert finding.status == status
+    assert address in finding.message
 
 
 async def test_storage_host_outside_the_allowed_hosts_is_named_and_not_used(certificate: Certificate) -> None:

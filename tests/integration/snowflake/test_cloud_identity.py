@@ -13,6 +13,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer
 from cryptography.hazmat.primitives.asymmetric import rsa
 
+from freehold.proxies import Proxy
 from freehold.snowflake.client import driver
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import (
@@ -23,7 +24,7 @@ from freehold.snowflake.client.errors import (
     NotAllowedByInstallation,
     NotSupported,
 )
-from freehold.snowflake.client.settings import ConnectionSettings, Proxy, build_connection_settings
+from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
 from freehold.snowflake.provider import cloud_identity
 from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec

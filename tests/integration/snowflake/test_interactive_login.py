@@ -42,11 +42,17 @@ class IdentityProvider:
         self.logins: list[Mapping[str, Any]] = []
         self.pages: list[Mapping[str, str]] = []
         self.is_configured = True
+        self.url = ""
 
     async def handle(self, request: web.BaseRequest) -> web.Response:
         query = request.query
         if request.path == "/oauth/token-request":
             return web.json_response({"access_token": "proof", "token_type": "Bearer", "expires_in": 600})
+        if request.path == "/api/v1/authn":
+            return web.json_response({"sessionToken": "once", "cookieToken": "once"})
+        if request.path == "/saml":
+            form = f'<form action="https://127.0.0.1:{request.url.port}/fed/login"></form>'
+            return web.Response(text=form, content_type="text/html")
         if request.path in ("/sso", "/oauth/authorize"):
             self.pages.append(query)
             if "port" in query:
@@ -54,6 +60,9 @@ class IdentityProvider:
             raise web.HTTPFound(f"{query['redirect_uri']}?code=code&state={query['state']}")
         body: Any = await request.json() if await request.read() else None
         if request.path == "/session/authenticator-request":
+            if (okta := body["data"]["AUTHENTICATOR"]).startswith("https://"):
+                urls = {"tokenUrl": f"{okta}/api/v1/authn", "ssoUrl": f"{okta}/saml"}
+                return web.json_response({"success": True, "data": urls})
             url = f"https://{request.host}/sso?port={body['data']['BROWSER_MODE_REDIRECT_PORT']}"
             return web.json_response({"success": self.is_configured, "data": {"ssoUrl": url, "proofKey": "key"}})
         if request.path == "/session/v1/login-request":
@@ -78,6 +87,7 @@ async def provider(
         provider = IdentityProvider(session, ssl.create_default_context(cafile=certificate.ca))
         server = RawTestServer(provider.handle)
         await server.start_server(ssl=certificate.server_context())
+        provider.url = f"https://localhost:{server.port}"
         (tmp_path / "connections.toml").write_text(f"""
             [default]
             account = "FREEHOLD-DEVSTACK"
@@ -124,6 +134,15 @@ async def test_command_asks_once(
     assert [each.get("scope") for each in provider.pages] == scopes
     assert (login.reader.session.role, claimed.not_visible) == ("SEER", ())
     assert capfd.readouterr().out == "", "standard output may be JSON"
+
+
+async def test_okta_gets_the_password(provider: IdentityProvider, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SNOWFLAKE_AUTHENTICATOR", provider.url)
+    monkeypatch.setenv("SNOWFLAKE_PASSWORD", "okta password")
+    async with open_login(LoginOptions(), None, "team") as login:
+        assert login.reader.session.role == "SEER"
+    (sent,) = provider.logins
+    assert "/fed/login" in sent["RAW_SAML_RESPONSE"]
 
 
 async def test_failure_names_the_connection(provider: IdentityProvider, monkeypatch: pytest.MonkeyPatch) -> None:

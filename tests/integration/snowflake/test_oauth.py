@@ -11,12 +11,13 @@ from urllib.parse import parse_qs
 
 import pytest
 
+from freehold.proxies import Proxy
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.credentials import ClientCredentials
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import CredentialsRefused, LoginFailed, TlsFailed, Unreachable
 from freehold.snowflake.client.oauth import fetch_token
-from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold_devstack.snowflake.server.emulator import SnowflakeEmulator
 from freehold_devstack.snowflake.server.tls import Certificate
 from tests.harness.relay import relay

@@ -11,6 +11,7 @@ import pytest
 
 from freehold.base.sql import keywords
 from freehold.snowflake.client import driver
+from freehold.snowflake.client.circuit_breaker import FAILURE_THRESHOLD
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.driver import STATEMENT_TIMEOUT
 from freehold.snowflake.client.error_codes import ErrorClass
@@ -277,3 +278,14 @@ async def test_one_session_runs_the_statements_of_all_workers_at_once(
     # A limit on concurrent statements would need a second round.
     async with asyncio.timeout(2 * seconds):
         await asyncio.gather(*(snowflake.execute(settings, keywords("SELECT 1"), WRITE_TAG) for _ in range(workers)))
+
+
+async def test_internal_error_of_one_object_does_not_suspend_other_statements(
+    snowflake: SnowflakeClient, settings: ConnectionSettings, emulator: SnowflakeEmulator
+) -> None:
+    emulator.faults.add(Fault(match="BROKEN", action="error", number=603, sqlstate="XX000", times=None))
+    for _ in range(FAILURE_THRESHOLD + 1):
+        with pytest.raises(OutcomeUnknown, match="000603"):
+            await snowflake.execute(settings, keywords("CREATE DATABASE BROKEN"), WRITE_TAG)
+
+    await snowflake.execute(settings, keywords("CREATE DATABASE D"), WRITE_TAG)

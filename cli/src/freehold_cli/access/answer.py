@@ -168,6 +168,8 @@ def _not_found(login: Login, subject: str) -> Exception:
 
 
 async def _read_sources(login: Login) -> _Sources:
+    if login.skips_cluster:
+        return _Sources(None)
     try:
         if login.cluster:
             return _Sources(Coverage(await read_owning_claims(login)))

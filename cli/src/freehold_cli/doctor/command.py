@@ -18,7 +18,7 @@ from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError, Forbidden
 from freehold_cli import console
 from freehold_cli.cluster.connection import run_in_cluster, with_namespace
-from freehold_cli.doctor import admission, cnpg, privileges, registry, resources, sharding, tenants
+from freehold_cli.doctor import admission, cnpg, privileges, registry, resources, sharding, storage, tenants
 from freehold_cli.doctor.findings import Finding, Findings, FindingStatus
 from freehold_cli.doctor.installation import Installation, check_crds, check_deployments, check_rbac, find_installations
 from freehold_cli.options import OutputFormat
@@ -54,6 +54,7 @@ def check_installation(
         "providers": resources.check_providers,
         "tenants": tenants.check_tenants,
         "privileges": partial(privileges.check_privileges, provider=provider),
+        "storage": partial(storage.check_storage, provider=provider),
         "registry": partial(registry.check_registries, provider=provider),
         "resources": resources.check_resources,
         "claims": resources.check_claims,

@@ -22,7 +22,14 @@ def import_from_account(selected: SelectionOptions, login_options: LoginOptions,
     selection = _parse_selection(selected)
     output = Output(options)
     read = partial(import_account, selection=selection)
-    found = run_with_login(read, login_options, provider_config=options.provider_config, namespace=options.namespace)
+    found = run_with_login(
+        read,
+        login_options,
+        provider_config=options.provider_config,
+        namespace=options.namespace,
+        # The claims show which manifests in the folder are applied and must be kept.
+        needs_cluster=options.overwrite,
+    )
     output.finish(*found)
 
 
@@ -47,7 +54,9 @@ def list_unmanaged(
     async def report(login: Login) -> None:
         await report_unmanaged(login, selection, output)
 
-    run_with_login(report, login_options, provider_config=options.provider_config, namespace=options.namespace)
+    run_with_login(
+        report, login_options, provider_config=options.provider_config, namespace=options.namespace, needs_cluster=True
+    )
 
 
 def _parse_selection(selected: SelectionOptions) -> Selection:

@@ -6,7 +6,6 @@ The *base* is the manifests before the change (`--base`). Without a cluster, the
 from __future__ import annotations
 
 import asyncio
-import os
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
@@ -73,7 +72,7 @@ def plan_online(
 def _load_connection(name: str | None) -> ConnectionSettings:
     """Return a local Snowflake connection, or with None the default one. Exit with 1 if it cannot be loaded."""
     try:
-        return load_connection(name, os.environ)
+        return load_connection(name)
     except ConfigurationError as error:
         # The default connection is only tried because there is no kubeconfig.
         if name is None and isinstance(error, ConnectionNotFound):

@@ -20,7 +20,6 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
 from urllib.parse import quote
-from urllib.request import getproxies, proxy_bypass
 from weakref import WeakSet, WeakValueDictionary
 
 import aiohttp
@@ -50,6 +49,7 @@ from freehold.kube.errors import (
     error_from_response,
 )
 from freehold.kube.objects import LEASES
+from freehold.proxies import environment_proxy_url
 from freehold.telemetry.metrics import REGISTRY
 
 TCP_TIMEOUT_SECONDS = 10
@@ -70,9 +70,7 @@ def create_session(configuration: Configuration) -> aiohttp.ClientSession:
 def resolve_proxy(configuration: Configuration) -> str | None:
     """Return the proxy from a loaded kubeconfig, otherwise from $HTTPS_PROXY and $NO_PROXY, or None."""
     server = URL(configuration.host or "")
-    if configuration.proxy or proxy_bypass(server.host or ""):
-        return configuration.proxy
-    return getproxies().get(server.scheme)
+    return configuration.proxy or environment_proxy_url(server.host or "", server.scheme)
 
 
 class KeepAliveConnector(aiohttp.TCPConnector):

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import os
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from cryptography.hazmat.primitives.asymmetric import rsa
@@ -82,8 +84,10 @@ def write_connections(emulator: EmulatorProcess, logins: Logins, folder: Path) -
 
 
 async def log_in(connection: str, environment: dict[str, str]) -> None:
+    with patch.dict(os.environ, environment):
+        settings = load_connection(connection)
     async with SnowflakeClient("test") as client:
-        await client.verify(load_connection(connection, environment))
+        await client.verify(settings)
 
 
 def test_no_login_of_a_removed_team_works_and_its_data_stays(empty_tenant: Tenant, name: str, tmp_path: Path) -> None:

@@ -10,8 +10,9 @@ from pydantic import ValidationError
 from freehold.api.model import Model
 from freehold.base import redaction, sql
 from freehold.kube.objects import Object
+from freehold.proxies import Proxy
 from freehold.snowflake.client.credentials import ClientCredentials, Credential, KeyPair, OAuthToken, Password
-from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.model.fields import prop
 
 

@@ -220,6 +220,26 @@ def test_kubeconfig_proxy_takes_precedence_over_environment(
     assert resolve_proxy(configuration) == expected
 
 
+@pytest.mark.parametrize(
+    ("server", "bypass", "is_direct"),
+    [
+        ("10.96.0.1", ".svc, 10.96.0.0/12", True),
+        ("10.112.0.1", ".svc, 10.96.0.0/12", False),
+        ("[fd00::1]", "10.96.0.0/12,fd00::/108", True),
+        ("api.example.com", "10.96.0.0/12,10.0.0.0/99", False),
+        ("api.example.com", "*.example.com", True),
+    ],
+)
+def test_no_proxy_can_have_ranges(
+    monkeypatch: pytest.MonkeyPatch, server: str, bypass: str, *, is_direct: bool
+) -> None:
+    monkeypatch.setenv("https_proxy", "http://environment.invalid")
+    monkeypatch.setenv("no_proxy", bypass)
+    configuration = Configuration()
+    configuration.host = f"https://{server}:443"
+    assert (resolve_proxy(configuration) is None) == is_direct
+
+
 async def test_requests_go_through_the_proxy(script: Script) -> None:
     script.then(reply(secret("a", "1")))
 

@@ -1,48 +1,54 @@
-"""Connections in `connections.toml` and `config.toml`, the files of Snowflake's own tools.
+"""Connections of Snowflake's own tools: Snowsight, Snowflake CLI, the VS Code extension and the connector.
 
-Source: "Managing Snowflake connections" in the Snowflake CLI documentation.
+The connector finds and reads the files. The environment variables are those of Snowflake CLI; see "Managing Snowflake
+connections" in its documentation.
 """
 
 from __future__ import annotations
 
-import sys
-import tomllib
-from collections.abc import Callable, Iterator, Mapping
+import os
+from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
+from typing import get_args
 from urllib.parse import urlsplit
 
 from pydantic import ValidationError
 
 from freehold.api.model import format_validation_error
-from freehold.base.identifiers import InvalidName, split
+from freehold.proxies import Proxy
 from freehold.snowflake.client import credentials
+from freehold.snowflake.client.driver import read_connection_files
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider import login_policy, result_storage
+from freehold.snowflake.provider.authentication import CloudProvider
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
+from freehold_cli.options import exact_name
 
+_UNSET = ("", "<none selected>")
+"""Snowsight writes the second for a role, warehouse, database or schema that was not chosen."""
 _ALIASES = {
     "mfa_passcode": "passcode",
     "username": "user",
+    "private_key": "private_key_raw",
     "private_key_path": "private_key_file",
     "private_key_passphrase": "private_key_file_pwd",
+    "private_key_password": "private_key_file_pwd",
 }
-_TOKENS: Mapping[str, Callable[[str, str], credentials.Credential]] = {
-    "PROGRAMMATIC_ACCESS_TOKEN": credentials.ProgrammaticAccessToken,
-    "OAUTH": credentials.OAuthToken,
-}
-_BROWSER_AUTHENTICATORS = ("EXTERNALBROWSER", "OAUTH_AUTHORIZATION_CODE")
-_INTERACTIVE_KEYS = (
-    *("authenticator", "oauth_authorization_url", "oauth_client_id", "oauth_redirect_uri", "oauth_scope"),
-    "oauth_token_request_url",
+_PASSWORD_AUTHENTICATORS = ("SNOWFLAKE", "SNOWFLAKE_PASSWORD", "USERNAME_PASSWORD_MFA")
+_UNATTENDED_AUTHENTICATORS = ("SNOWFLAKE", "SNOWFLAKE_PASSWORD", "OAUTH_CLIENT_CREDENTIALS", "WORKLOAD_IDENTITY")
+_LOGIN_KEYS = (
+    *("oauth_authorization_url", "oauth_client_id", "oauth_redirect_uri", "oauth_scope", "oauth_token_request_url"),
+    *("workload_identity_entra_resource", "workload_identity_impersonation_path", "workload_identity_provider"),
+    "okta_username",
 )
-_INTERACTIVE_SWITCHES = (
-    *("client_store_temporary_credential", "oauth_disable_pkce", "oauth_enable_single_use_refresh_tokens"),
-    "passcode_in_password",
+_LOGIN_SWITCHES = (
+    *("oauth_credentials_in_body", "oauth_disable_pkce", "oauth_enable_single_use_refresh_tokens"),
+    *("client_store_temporary_credential", "disable_saml_url_check", "passcode_in_password"),
 )
+_CLOUDS: Mapping[str, CloudProvider] = {cloud.upper(): cloud for cloud in get_args(CloudProvider)}
 _INTERACTIVE_TIMEOUT = timedelta(minutes=5)
 
 
@@ -54,141 +60,171 @@ class ConnectionNotFound(ConfigurationError):
         self.problem = problem
 
 
-def load_connection(name: str | None, environment: Mapping[str, str]) -> ConnectionSettings:
+def load_connection(name: str | None) -> ConnectionSettings:
     """Return the settings of a connection, or of the default one for None. Raise ConfigurationError if unusable."""
-    folder = _folder(environment)
-    config, file = _read_toml(folder / "config.toml"), folder / "connections.toml"
-    connections = _read_toml(file) or config.get("connections")
-    tables = connections.items() if isinstance(connections, dict) else ()
-    by_name = {key: value for key, value in tables if isinstance(value, dict)}
-    name = name or environment.get("SNOWFLAKE_DEFAULT_CONNECTION_NAME") or config.get("default_connection_name")
-    if not name and "SNOWFLAKE_ACCOUNT" in environment:
-        # A pipeline has no file, and sets all values in variables.
-        by_name.setdefault("default", {})
-    if (name := str(name or "default")) not in by_name:
-        remedy = f"use --connection with one of: {', '.join(by_name)}" if by_name else "add it to that file"
+    file, config = read_connection_files()
+    section = config.get("connections")
+    entries = section if isinstance(section, dict) else {}
+    tables = {key: value for key, value in entries.items() if isinstance(value, dict)}
+    # Some tools write the default into connections.toml.
+    default = config.get("default_connection_name") or entries.get("default_connection_name")
+    named = name or os.environ.get("SNOWFLAKE_DEFAULT_CONNECTION_NAME") or default
+    name = str(named or "default")
+    overrides = _with_prefix(os.environ, f"SNOWFLAKE_CONNECTIONS_{name.upper()}_")
+    # A pipeline has no file, and sets all values in variables.
+    is_in_environment = "account" in overrides or (not named and "SNOWFLAKE_ACCOUNT" in os.environ)
+    if name not in tables and not is_in_environment:
+        remedy = f"use --connection with one of: {', '.join(tables)}" if tables else "add it to that file"
         raise ConnectionNotFound(f"connection {name!r} not found in {file}", remedy)
     values = {
-        **_with_prefix(environment, "SNOWFLAKE_"),
-        **_with_prefix(environment, "PRIVATE_KEY_", keep=True),
-        **_with_prefix(by_name[name], ""),
-        **_with_prefix(environment, f"SNOWFLAKE_CONNECTIONS_{name.upper()}_"),
+        **_with_prefix(os.environ, "SNOWFLAKE_"),
+        **_with_prefix(os.environ, "PRIVATE_KEY_", keep=True),
+        **_with_prefix(tables.get(name, {}), ""),
+        **overrides,
     }
     return _build_settings(name, values)
 
 
 def _with_prefix(values: Mapping[str, object], prefix: str, *, keep: bool = False) -> dict[str, str]:
-    keys = {(key if keep else key.removeprefix(prefix)).lower(): key for key in values if key.startswith(prefix)}
-    return {_ALIASES.get(name, name): str(values[key]) for name, key in keys.items() if values[key] != ""}
-
-
-def _folder(environment: Mapping[str, str]) -> Path:
-    if home := environment.get("SNOWFLAKE_HOME"):
-        return Path(home).expanduser()
-    if (default := Path.home() / ".snowflake").is_dir():
-        return default
-    by_platform = {"darwin": "Library/Application Support", "win32": "AppData/Local"}
-    return Path(
-        environment.get("XDG_CONFIG_HOME") or Path.home() / by_platform.get(sys.platform, ".config"), "snowflake"
-    )
-
-
-def _read_toml(file: Path) -> dict[str, Any]:
-    try:
-        return tomllib.loads(file.read_text())
-    except FileNotFoundError:
-        return {}
-    except OSError as error:
-        raise ConfigurationError(f"{file}: {error.strerror}") from error
-    except ValueError as error:
-        raise ConfigurationError(f"{file} is not valid TOML: {error}") from error
+    selected = {}
+    for key, value in values.items():
+        text = ",".join(map(str, value)) if isinstance(value, list) else str(value)
+        if key.startswith(prefix) and text not in _UNSET:
+            name = (key if keep else key.removeprefix(prefix)).lower()
+            selected[_ALIASES.get(name, name)] = text
+    return selected
 
 
 def _build_settings(name: str, values: Mapping[str, str]) -> ConnectionSettings:
     source = f"connection {name}"
-    if "account" not in values:
-        raise ConfigurationError(f"{source}: account is required; set it to ORGANIZATION-ACCOUNT")
-    # A legacy locator may be followed by its region.
-    account, _, region = values["account"].partition(".")
-    address = {"account": account, "host": values.get("host"), "region": values.get("region") or region or None}
-    try:
-        port = int(values.get("port", login_policy.HTTPS_PORT))
-        spec = ProviderConfigSpec.model_validate({**address, "port": port, "authenticationType": "KeyPair"})
-    except ValidationError as error:
-        raise ConfigurationError(f"{source}: {format_validation_error(error)}") from error
-    except ValueError as error:
-        raise ConfigurationError(f"{source}: port {values['port']!r} is not a number") from error
+    spec = _parse_address(source, values)
     credential = _build_credential(source, values)
-    if "user" not in values and not values.get("authenticator", "").upper().startswith("OAUTH"):
+    if "user" not in values and not values.get("authenticator", "").upper().startswith(("OAUTH", "WORKLOAD_IDENTITY")):
         raise ConfigurationError(f"{source}: user is required; set it to the login name")
-    roots = _read_value(source, values, "", "custom_root_store_path")
+    roots = _read_file(source, values, "custom_root_store_path")
     host, port = login_policy.account_address(spec)
     return ConnectionSettings(
         provider=f"connections/{name}",
-        account=account,
+        account=login_policy.account_name(spec),
         host=host,
         port=port,
         user=values.get("user"),
-        role=exact_name(f"{source}: role", values.get("role")),
-        warehouse=exact_name(f"{source}: warehouse", values.get("warehouse")),
+        role=exact_name(values["role"]) if "role" in values else None,
+        warehouse=exact_name(values["warehouse"]) if "warehouse" in values else None,
         credential=credential,
         ca_bundle=roots.decode(errors="replace") if roots else None,
+        proxy=_build_proxy(source, values),
         # The only login happens before the cloud of the account is known.
-        domains=(*SNOWFLAKE_HOSTS, *result_storage.CLOUD_DOMAINS, *_token_hosts(source, values)),
-        login_timeout=_INTERACTIVE_TIMEOUT if isinstance(credential, credentials.InteractiveLogin) else None,
+        domains=(*SNOWFLAKE_HOSTS, *result_storage.CLOUD_DOMAINS, *_identity_provider_hosts(source, values)),
+        login_timeout=_INTERACTIVE_TIMEOUT if credentials.is_interactive(credential) else None,
         allowed_hosts=(*SNOWFLAKE_HOSTS, host),
     )
 
 
-def _token_hosts(source: str, values: Mapping[str, str]) -> Iterator[str]:
-    """Yield the host of the identity provider that the connector requests a token from, if there is one."""
+def _parse_address(source: str, values: Mapping[str, str]) -> ProviderConfigSpec:
+    if "account" not in values:
+        raise ConfigurationError(f"{source}: account is required; set it to ORGANIZATION-ACCOUNT")
+    # The VS Code extension accepts the URL of the account. A legacy locator may be followed by its region.
+    identifier = values["account"].removeprefix("https://").partition(".snowflakecomputing.")[0]
+    account, _, region = identifier.partition(".")
+    address = {"host": values["host"]} if "host" in values else {"region": values.get("region") or region or None}
+    port = _parse_port(source, values, "port", login_policy.HTTPS_PORT)
     try:
-        if host := urlsplit(values.get("oauth_token_request_url", "")).hostname:
-            yield host
+        fields = {**address, "account": account, "port": port, "authenticationType": "KeyPair"}
+        return ProviderConfigSpec.model_validate(fields)
+    except ValidationError as error:
+        raise ConfigurationError(f"{source}: {format_validation_error(error)}") from error
+
+
+def _parse_port(source: str, values: Mapping[str, str], key: str, default: int) -> int:
+    try:
+        return int(values.get(key, default))
     except ValueError as error:
-        raise ConfigurationError(f"{source}: oauth_token_request_url is not a valid URL; correct it") from error
+        raise ConfigurationError(f"{source}: {key} {values[key]!r} is not a number") from error
 
 
-def exact_name(source: str, text: str | None) -> str | None:
-    """Return the exact name for a name in SQL syntax. Raise ConfigurationError if it is not one identifier."""
-    try:
-        (name,) = split(text) if text else (None,)
-    except (InvalidName, ValueError) as error:
-        raise ConfigurationError(f"{source}: invalid name {text!r}; double-quote it") from error
-    return name
-
-
-def _build_credential(source: str, values: Mapping[str, str]) -> credentials.Credential:
-    key = _read_value(source, values, "private_key_raw", "private_key_file")
-    authenticator = values.get("authenticator", "SNOWFLAKE_JWT" if key else "SNOWFLAKE").upper()
-    if authenticator == "SNOWFLAKE_JWT" and key:
-        return credentials.parse_key_pair(key, values.get("private_key_file_pwd", "").encode() or None, source)
-    if authenticator in _BROWSER_AUTHENTICATORS:
-        return _interactive_login(source, {**values, "authenticator": authenticator}, None)
-    if authenticator in ("SNOWFLAKE", "USERNAME_PASSWORD_MFA") and "password" in values:
-        if authenticator != "SNOWFLAKE" or values.keys() & {"passcode", "passcode_in_password"}:
-            return _interactive_login(source, {**values, "authenticator": "USERNAME_PASSWORD_MFA"}, values["password"])
-        return credentials.Password(source, values["password"])
-    if authenticator in _TOKENS and (token := _read_value(source, values, "token", "token_file_path")):
-        return _TOKENS[authenticator](source, credentials.parse_token(token, source))
-    raise ConfigurationError(
-        f"{source}: no usable credential for the authenticator {authenticator}; set private_key_file, password, or "
-        "token with the authenticator PROGRAMMATIC_ACCESS_TOKEN or OAUTH, or use EXTERNALBROWSER"
+def _build_proxy(source: str, values: Mapping[str, str]) -> Proxy | None:
+    if "proxy_host" not in values:
+        return None
+    scheme, _, host = values["proxy_host"].rpartition("://")
+    return Proxy(
+        scheme=scheme or values.get("proxy_scheme", "http"),
+        host=host,
+        port=_parse_port(source, values, "proxy_port", 80),
+        user=values.get("proxy_user"),
+        password=values.get("proxy_password", ""),
+        bypass=values.get("no_proxy", ""),
     )
 
 
-def _interactive_login(source: str, values: Mapping[str, str], password: str | None) -> credentials.InteractiveLogin:
-    options: list[tuple[str, str | bool]] = [(key, values[key]) for key in _INTERACTIVE_KEYS if key in values]
-    options += ((key, values[key].lower() in ("true", "1")) for key in _INTERACTIVE_SWITCHES if key in values)
-    passcode, client_secret = values.get("passcode"), values.get("oauth_client_secret")
-    return credentials.InteractiveLogin(source, tuple(options), password, passcode, client_secret)
+def _identity_provider_hosts(source: str, values: Mapping[str, str]) -> Iterator[str]:
+    """Yield the hosts that the connector requests a token from. For Okta, the authenticator is a URL."""
+    for key in ("authenticator", "oauth_token_request_url"):
+        try:
+            if host := urlsplit(values.get(key, "")).hostname:
+                yield host
+        except ValueError as error:
+            raise ConfigurationError(f"{source}: {key} is not a valid URL; correct it") from error
 
 
-def _read_value(source: str, values: Mapping[str, str], key: str, file_key: str) -> bytes:
-    """Return a value that is given directly or in a file. It is empty if neither is set."""
-    if key in values or file_key not in values:
-        return values.get(key, "").encode()
+def _build_credential(source: str, values: Mapping[str, str]) -> credentials.Credential:
+    authenticator = values.get("authenticator", "SNOWFLAKE").upper()
+    if authenticator in ("SNOWFLAKE", "SNOWFLAKE_JWT") and values.keys() & {"private_key_raw", "private_key_file"}:
+        return _read_key_pair(source, values)
+    if authenticator == "OAUTH" and (token := _read_token(source, values)):
+        return credentials.OAuthToken(source, token)
+    is_token = authenticator == "PROGRAMMATIC_ACCESS_TOKEN" or not values.keys() & {"authenticator", "password"}
+    if is_token and (token := _read_token(source, values) or values.get("password")):
+        return credentials.ProgrammaticAccessToken(source, token)
+    lacks_password = authenticator in _PASSWORD_AUTHENTICATORS and "password" not in values
+    if lacks_password or authenticator in ("SNOWFLAKE_JWT", "OAUTH", "PROGRAMMATIC_ACCESS_TOKEN"):
+        raise ConfigurationError(
+            f"{source}: no usable credential for the authenticator {authenticator}; set private_key_file, password or "
+            "token, or use the authenticator EXTERNALBROWSER"
+        )
+    return _connector_login(source, values, authenticator)
+
+
+def _connector_login(source: str, values: Mapping[str, str], authenticator: str) -> credentials.ConnectorLogin:
+    if authenticator == "SNOWFLAKE" and values.keys() & {"passcode", "passcode_in_password"}:
+        authenticator = "USERNAME_PASSWORD_MFA"
+    is_okta = "://" in authenticator
+    is_workload = authenticator == "WORKLOAD_IDENTITY"
+    options: dict[str, str | bool] = {"authenticator": values["authenticator"] if is_okta else authenticator}
+    options |= {key: values[key] for key in _LOGIN_KEYS if key in values}
+    options |= {key: values[key].lower() in ("true", "1") for key in _LOGIN_SWITCHES if key in values}
+    return credentials.ConnectorLogin(
+        source,
+        tuple(options.items()),
+        is_interactive=authenticator not in _UNATTENDED_AUTHENTICATORS,
+        provider=_CLOUDS.get(values.get("workload_identity_provider", "").upper()) if is_workload else None,
+        password=values.get("password") if is_okta or authenticator in _PASSWORD_AUTHENTICATORS else None,
+        passcode=values.get("passcode"),
+        token=_read_token(source, values) if is_workload else None,
+        client_secret=values.get("oauth_client_secret"),
+    )
+
+
+def _read_key_pair(source: str, values: Mapping[str, str]) -> credentials.KeyPair:
+    key = values.get("private_key_raw", "").encode() or _read_file(source, values, "private_key_file")
+    passphrase = values.get("private_key_file_pwd", "").encode() or None
+    if b"ENCRYPTED" in key and passphrase is None:
+        raise ConfigurationError(
+            f"{source}: the private key is encrypted; set private_key_file_pwd or PRIVATE_KEY_PASSPHRASE"
+        )
+    # PRIVATE_KEY_PASSPHRASE may be meant for the key of another connection.
+    is_plain = b"-----BEGIN" in key and b"ENCRYPTED" not in key
+    return credentials.parse_key_pair(key, None if is_plain else passphrase, source)
+
+
+def _read_token(source: str, values: Mapping[str, str]) -> str | None:
+    token = _read_file(source, values, "token_file_path") or values.get("token", "").encode()
+    return credentials.parse_token(token, source) if token else None
+
+
+def _read_file(source: str, values: Mapping[str, str], key: str) -> bytes:
+    """Return the content of the file that a key names. It is empty if the key is not set."""
     try:
-        return Path(values[file_key]).expanduser().read_bytes()
+        return Path(values[key]).expanduser().read_bytes() if key in values else b""
     except OSError as error:
-        raise ConfigurationError(f"{source}: {file_key}: {values[file_key]}: {error.strerror}") from error
+        raise ConfigurationError(f"{source}: {key}: {values[key]}: {error.strerror}") from error

@@ -35,14 +35,17 @@ def run_with_login(
     provider_config: str | None = None,
     namespace: str | None = None,
     warehouse: str | None = None,
+    needs_cluster: bool = False,
 ) -> T:
     """Run `operation` with a login. If the login, the account or the cluster fails, print the error and exit.
 
-    `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for `warehouse` and the order of the logins.
+    `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for the other arguments and the order of the logins.
     """
 
     async def run() -> T:
-        async with session.open_login(options, provider_config, namespace, warehouse) as login:
+        async with session.open_login(
+            options, provider_config, namespace, warehouse, needs_cluster=needs_cluster
+        ) as login:
             return await operation(login)
 
     try:

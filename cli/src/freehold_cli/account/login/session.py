@@ -35,10 +35,10 @@ from freehold.snowflake.provider.config import PROVIDER_CONFIG, RateLimit, RateL
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold_cli import console
-from freehold_cli.account.login.connections import ConnectionNotFound, exact_name, load_connection
+from freehold_cli.account.login.connections import ConnectionNotFound, load_connection
 from freehold_cli.account.login.provider import ROLE_VARIABLE, USER_VARIABLE, LoginResolver
 from freehold_cli.account.reader import AccountReader
-from freehold_cli.options import LoginOptions
+from freehold_cli.options import LoginOptions, exact_name
 
 LOGIN_ERRORS = (ConfigurationError, SnowflakeError, ApiError)
 """The errors of `open_login`, and of the reads that use it."""
@@ -63,6 +63,7 @@ class Login:
             they are not known.
         permissions: The permissions that this ProviderConfig gives to the manifests. None if it is not known.
         harmless: The values of unknown properties that it accepts.
+        skips_cluster: The cluster was not asked for, so its absence needs no warning.
     """
 
     reader: AccountReader
@@ -72,17 +73,26 @@ class Login:
     provider_user: str | None = None
     permissions: Permissions | None = None
     harmless: HarmlessValues = field(default_factory=HarmlessValues)
+    skips_cluster: bool = False
 
 
 @asynccontextmanager
 async def open_login(
-    options: LoginOptions, provider_config: str | None, namespace: str | None, warehouse: str | None = None
+    options: LoginOptions,
+    provider_config: str | None,
+    namespace: str | None,
+    warehouse: str | None = None,
+    *,
+    needs_cluster: bool = False,
 ) -> AsyncIterator[Login]:
     """Log in, or raise one of `LOGIN_ERRORS`.
 
     The login is `--connection` or `--provider-file` if one is set, and otherwise the ProviderConfig in the cluster. If
     none is named and the default of the Namespace is missing, it is the default connection. `warehouse` is an exact
     name that replaces the warehouse of the login.
+
+    Reading a cluster can run the credential plugin of a kubeconfig that has nothing to do with the account. With one of
+    the first two logins it is read only for `needs_cluster`, or if a context, a ProviderConfig or a namespace is named.
     """
     if options.connection and options.provider_file:
         raise ConfigurationError("--connection and --provider-file are mutually exclusive; remove one")
@@ -91,8 +101,14 @@ async def open_login(
     named = None
     if name or options.provider_file:
         named = ProviderReference.model_construct(name=name or "default", namespace=own_namespace or None)
+    has_own_login = options.connection or options.provider_file
+    skips_cluster = bool(has_own_login) and not (needs_cluster or options.context or provider_config or namespace)
     async with AsyncExitStack() as stack:
-        cluster, reference, config, problem = await _open_cluster(stack, options.context, resource_namespace, named)
+        cluster, reference, config, problem = (
+            (None, named or ProviderReference(), None, "")
+            if skips_cluster
+            else await _open_cluster(stack, options.context, resource_namespace, named)
+        )
         namespace = reference.namespace or resource_namespace
         if options.provider_file:
             config, get = _read_provider_file(options.provider_file, name, namespace)
@@ -104,7 +120,7 @@ async def open_login(
             provider, settings = None, _connection_settings(options.connection, missing, is_required=bool(name))
         if problem:
             console.warning(f"the claims in the cluster are not checked: {problem}")
-        settings = settings.with_role(exact_name("--login-role", options.login_role))
+        settings = settings.with_role(exact_name(options.login_role) if options.login_role else None)
         settings = replace(settings, warehouse=warehouse or settings.warehouse)
         limiter = RateLimiter()
         client = SnowflakeClient("freehold-cli", statement_timeout=_STATEMENT_TIMEOUT, rate_limiter=limiter)
@@ -119,7 +135,8 @@ async def open_login(
         reader = AccountReader(client, replace(settings, account_key=session.key), session)
         # Without a namespace in providerRef, the manifests are in that of the ProviderConfig.
         shared_with = resource_namespace if reference.namespace else None
-        yield _with_provider_details(Login(reader, provider, cluster), config, options, shared_with)
+        login = Login(reader, provider, cluster, skips_cluster=skips_cluster)
+        yield _with_provider_details(login, config, options, shared_with)
 
 
 def rate_limits(providers: Iterable[Provider], own: RateLimit) -> RateLimits:
@@ -189,7 +206,7 @@ def _connection_settings(connection: str | None, missing: str, *, is_required: b
     if is_required and not connection:
         raise ConfigurationError(f"{missing}; {remedy}")
     try:
-        return load_connection(connection, os.environ)
+        return load_connection(connection)
     except ConnectionNotFound as error:
         if connection:
             raise

@@ -10,7 +10,7 @@ from functools import partial
 from freehold.base.identity import HASH_LENGTH, Identity
 from freehold.claims.model import Claim
 from freehold.snowflake.access.listed_grant import Principal
-from freehold.snowflake.client.credentials import InteractiveLogin
+from freehold.snowflake.client.credentials import is_interactive
 from freehold.snowflake.client.errors import RoleNotGranted, SnowflakeError
 from freehold.snowflake.grants.rows import SYSTEM_ROLES
 from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
@@ -103,7 +103,7 @@ async def _list_registry(
 ) -> Sequence[ListedObject]:
     """Return the views in a declared registry. Append to `gaps` if some may be missing."""
     # A session with another role would ask the user to log in again.
-    if not isinstance(reader.settings.credential, InteractiveLogin):
+    if not is_interactive(reader.settings.credential):
         as_registry = Inventory(replace(reader, settings=reader.settings.with_role(registry.role)), Progress())
         with suppress(RoleNotGranted):
             views = await as_registry.objects(_VIEWS, registry.parts)

@@ -34,7 +34,12 @@ MAX_ROUNDS = 5
 def remove_tenant(team: str, options: TenantRemoveOptions, login: LoginOptions) -> None:
     """Remove a team from Snowflake. Exit with 1 unless the last read proves that nothing is left to do."""
     names = parse_team(team)
-    run_with_login(lambda session: _Run(session, names, options).run(), login, provider_config=options.provider_config)
+    run_with_login(
+        lambda session: _Run(session, names, options).run(),
+        login,
+        provider_config=options.provider_config,
+        needs_cluster=True,
+    )
 
 
 @dataclass

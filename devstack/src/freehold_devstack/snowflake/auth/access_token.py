@@ -63,6 +63,11 @@ class AccessTokenAuthenticator:
         restriction = RoleRestriction(frozenset({str(role)}), _role_denied_error, str(role), restricts_session=True)
         return AuthResult(require_enabled(user), restriction, needs_no_network_policy=bypasses)
 
+    def is_token(self, secret: str) -> bool:
+        """Return whether a text is the secret of a token."""
+        hashed = hash_secret(secret)
+        return any(token["SECRET"] == hashed for _, token in self._tokens())
+
     def _find_token(self, secret: str) -> tuple[CatalogObject, Mapping[str, Value]]:
         hashed = hash_secret(secret)
         for user, token in self._tokens():

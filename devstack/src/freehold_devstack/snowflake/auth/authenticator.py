@@ -47,13 +47,20 @@ class Authenticator:
     ) -> None:
         self._catalog = catalog
         self._policy = policy
+        self._access_tokens = AccessTokenAuthenticator(catalog)
         self._methods: Mapping[str, Callable[[LoginAttempt, float], AuthResult]] = {
             words.PASSWORD: PasswordAuthenticator(catalog).authenticate,
             words.KEY_PAIR: KeyPairAuthenticator(identity, catalog).authenticate,
-            words.ACCESS_TOKEN: AccessTokenAuthenticator(catalog).authenticate,
+            words.ACCESS_TOKEN: self._access_tokens.authenticate,
             words.OAUTH: OAuthAuthenticator(catalog, integrations, issuers).authenticate,
             words.WORKLOAD_IDENTITY: WorkloadIdentityAuthenticator(catalog, issuers).authenticate,
         }
+
+    def with_actual_method(self, login: LoginAttempt) -> LoginAttempt:
+        """Return a login as one with a programmatic access token, if it has one in place of a password."""
+        if login.authenticator == words.PASSWORD and self._access_tokens.is_token(login.password):
+            return replace(login, authenticator=words.ACCESS_TOKEN, token=login.password, password="")
+        return login
 
     def authenticate(self, login: LoginAttempt, now: float) -> AuthResult:
         """Verify the credentials, enforce the login policy and record the login.

@@ -7,7 +7,7 @@ twice as long.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from enum import IntEnum
@@ -36,13 +36,16 @@ JITTER = 0.2
 _OUTAGE_ERROR_NUMBERS = frozenset({None, 603, 630})
 """Transient error numbers that indicate an outage: no response, internal error and statement timeout.
 
-A single bad statement can cause these too, but then other statements succeed in between. Any other response shows that
+One broken object can cause the last two as well; see `CircuitBreaker.rule_out_outage`. Any other response shows that
 the service is up. That includes throttling, which may affect only one warehouse or user, so the throttled caller backs
 off on its own.
 """
 
-
 _RANDOM = SystemRandom().random
+
+
+def _is_outage(error: SnowflakeError) -> bool:
+    return error.error_class is ErrorClass.TRANSIENT and error.number in _OUTAGE_ERROR_NUMBERS
 
 
 class BreakerState(IntEnum):
@@ -108,12 +111,27 @@ class CircuitBreaker:
         except (CredentialsRefused, ListingTimedOut, LoginNotAttempted):
             raise
         except SnowflakeError as error:
-            outage = error.error_class is ErrorClass.TRANSIENT and error.number in _OUTAGE_ERROR_NUMBERS
-            record_outcome = partial(self._record_failure, error) if outage else self._record_success
+            record_outcome = partial(self._record_failure, error) if _is_outage(error) else self._record_success
             raise
         finally:
             if generation == self._generation:
                 record_outcome()
+
+    async def rule_out_outage(self, error: SnowflakeError, test_account: Callable[[], Awaitable[object]]) -> None:
+        """Test the account before a statement's own error opens the breaker, and close the breaker if the test passes.
+
+        The SHOW of one broken view can get an internal error each time. In a quiet process no other statement succeeds
+        between its retries, and they would suspend all resources. Call this within `attempt`.
+        """
+        would_open = self._open_seconds or self._failures + 1 >= FAILURE_THRESHOLD
+        if not (would_open and error.number is not None and _is_outage(error)):
+            return
+        try:
+            await test_account()
+        except SnowflakeError as failure:
+            if _is_outage(failure):
+                return
+        self._record_success()
 
     def _record_abandoned(self) -> None:
         self._probing = False

@@ -111,23 +111,42 @@ class CloudIdentity:
 
 
 @dataclass(frozen=True, slots=True)
-class InteractiveLogin:
-    """A login that a person confirms in a browser or with a second factor. A ProviderConfig never has one.
+class ConnectorLogin:
+    """A login from a connection of Snowflake's own tools, passed on to the connector. A ProviderConfig never has one.
 
-    `options` are the connector's arguments other than the secrets, including the authenticator.
+    Attributes:
+        options: The connector's arguments other than the secrets, including the authenticator.
+        is_interactive: A person confirms each login, in a browser or with a second factor.
+        provider: The cloud that attests the identity of this machine, for workload identity.
+        password: A password, or a programmatic access token in its place.
     """
 
     source: str
     options: tuple[tuple[str, str | bool], ...]
+    is_interactive: bool = False
+    provider: CloudProvider | None = None
     password: str | None = field(default=None, repr=False)
     passcode: str | None = field(default=None, repr=False)
+    token: str | None = field(default=None, repr=False)
     client_secret: str | None = field(default=None, repr=False)
 
 
-RoleScopedCredential = ProgrammaticAccessToken | OAuthToken | ClientCredentials | InteractiveLogin
+RoleScopedCredential = ProgrammaticAccessToken | OAuthToken | ClientCredentials | ConnectorLogin
 """Credentials that may be limited to one role. The role must be set at login, not with USE ROLE."""
 
 Credential = KeyPair | Password | RoleScopedCredential | WorkloadIdentity | CloudIdentity
+
+
+def may_be_access_token(credential: Credential) -> bool:
+    """Return True for a programmatic access token, and for a password, in whose place Snowflake accepts one."""
+    if isinstance(credential, ConnectorLogin):
+        return credential.password is not None and not credential.is_interactive
+    return isinstance(credential, ProgrammaticAccessToken)
+
+
+def is_interactive(credential: Credential) -> bool:
+    """Return True if a person must confirm each login."""
+    return isinstance(credential, ConnectorLogin) and credential.is_interactive
 
 
 def decode_secret(value: bytes, source: str) -> str:

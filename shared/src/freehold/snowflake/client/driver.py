@@ -23,18 +23,17 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, Self
-from urllib.parse import unquote, urlsplit
-from urllib.request import getproxies, proxy_bypass
 
 from freehold.base import redaction, sql
 from freehold.base.identifiers import qualified_as_needed
 from freehold.base.imports import hidden_modules
 from freehold.base.sql import Sql
+from freehold.proxies import Proxy, select_proxy
 from freehold.snowflake.client import oauth
 from freehold.snowflake.client.credentials import (
     ClientCredentials,
     CloudIdentity,
-    InteractiveLogin,
+    ConnectorLogin,
     KeyPair,
     OAuthToken,
     Password,
@@ -43,6 +42,7 @@ from freehold.snowflake.client.credentials import (
 from freehold.snowflake.client.error_codes import ErrorClass, classify
 from freehold.snowflake.client.errors import (
     OUTCOME_UNKNOWN_NUMBERS,
+    ConfigurationError,
     CredentialsRefused,
     LoginFailed,
     LoginNotAttempted,
@@ -52,7 +52,7 @@ from freehold.snowflake.client.errors import (
     TlsFailed,
     Unreachable,
 )
-from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider import cloud_identity, result_storage
 from freehold.snowflake.provider.authentication import (
@@ -67,7 +67,7 @@ os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
 
 # The connector imports these libraries if they are installed. Freehold reads results as plain rows.
 with hidden_modules("numpy", "pandas", "pyarrow", "sqlalchemy"):
-    from snowflake.connector import __version__, aio, errors
+    from snowflake.connector import __version__, aio, config_manager, errors
     from snowflake.connector._internal.api_client.bridge import ProtoTransport
 
 _CALLS_WITHOUT_IO = frozenset({"statement_new", "statement_set_sql_query", "statement_release"})
@@ -87,8 +87,6 @@ ProtoTransport.handle_message_async = _call_core  # type: ignore[method-assign] 
 _BLACKHOLE_PROXY = Proxy("http", "127.0.0.1", 1)
 """A proxy that refuses all connections. Nothing listens on port 1, and only root could."""
 
-_DEFAULT_PORTS = {"http": 80, "https": 443}
-
 _AWS_REGION = re.compile(r"AWS_([A-Z]+(?:_GOV)?_[A-Z]+_\d+)")
 """An AWS region as returned by CURRENT_REGION()."""
 
@@ -100,10 +98,10 @@ def proxy_options(settings: ConnectionSettings) -> Mapping[str, object]:
     through the configured proxy or, for direct connections, through an unreachable one. A cloud identity also needs the
     hosts in `cloud_identity`.
     """
-    proxy = settings.proxy or _proxy_from_environment(settings.host)
-    cloud = settings.credential.provider if isinstance(settings.credential, CloudIdentity) else None
+    proxy = select_proxy(settings.host, settings.proxy)
+    cloud = settings.credential.provider if isinstance(settings.credential, CloudIdentity | ConnectorLogin) else None
     direct = [*cloud_identity.metadata_hosts(cloud, os.environ)] if cloud else []
-    if proxy is None or proxy.bypasses(settings.host):
+    if proxy is None:
         proxy = _BLACKHOLE_PROXY
         direct += (*_direct_hosts(settings), *(cloud_identity.token_hosts(cloud, os.environ) if cloud else ()))
     return _to_connector_options(replace(proxy, bypass=",".join(direct)))
@@ -127,25 +125,30 @@ def _direct_hosts(settings: ConnectionSettings) -> Iterator[str]:
     yield from sorted(settings.storage_hosts)
 
 
-def _proxy_from_environment(host: str) -> Proxy | None:
-    proxies = getproxies()
-    url = proxies.get("https") or proxies.get("all")
-    if not url or proxy_bypass(host):
-        return None
-    parts = urlsplit(url if "://" in url else f"http://{url}")
-    return Proxy(
-        scheme=parts.scheme,
-        host=parts.hostname or "",
-        port=parts.port or _DEFAULT_PORTS.get(parts.scheme, _DEFAULT_PORTS["http"]),
-        user=unquote(parts.username) if parts.username else None,
-        password=unquote(parts.password or ""),
-    )
-
-
 def _to_connector_options(proxy: Proxy) -> Mapping[str, object]:
     auth = {"proxy_user": proxy.user, "proxy_password": proxy.password} if proxy.user else {}
     bypass = {"no_proxy": proxy.bypass} if proxy.bypass else {}
     return {"proxy_host": proxy.host, "proxy_port": proxy.port, "proxy_scheme": proxy.scheme, **auth, **bypass}
+
+
+def read_connection_files() -> tuple[Path, Mapping[str, Any]]:
+    """Return the path of `connections.toml`, and the content of `config.toml` with all connections in `connections`.
+
+    Raises:
+        ConfigurationError: A file is not valid TOML, or other users can write to it.
+    """
+    # The public CONFIG_MANAGER has the paths of the time of the import.
+    config, connections = config_manager._get_config_paths_from_core()  # noqa: SLF001  # The version is pinned.
+    section = config_manager.ConfigSlice(connections, config_manager.ConfigSliceOptions(), "connections")
+    manager = config_manager.ConfigManager(name="freehold", file_path=config, _slices=[section])
+    try:
+        manager.read_config()
+    except errors.ConfigSourceError:
+        # The cause quotes the line, which may have a password.
+        raise ConfigurationError(f"{connections} or {config.name} is not valid TOML; correct it") from None
+    except errors.Error as error:
+        raise ConfigurationError(f"{error.raw_msg}; run `chmod 600` on the file") from None
+    return connections, manager.conf_file_cache or {}
 
 
 _JWT_DOT_COUNT = 2
@@ -165,8 +168,8 @@ async def authentication_options(settings: ConnectionSettings, timeout_seconds: 
         return {"authenticator": "SNOWFLAKE_JWT", "private_key": credential.private_key}
     if isinstance(credential, Password):
         return {"authenticator": "SNOWFLAKE", "password": credential.password}
-    if isinstance(credential, InteractiveLogin):
-        return _interactive_options(credential, settings.role, timeout_seconds)
+    if isinstance(credential, ConnectorLogin):
+        return _connector_login_options(credential, settings.role, timeout_seconds)
     if isinstance(credential, ProgrammaticAccessToken):
         return _role_scoped_options("PROGRAMMATIC_ACCESS_TOKEN", credential.token, settings)
     if isinstance(credential, OAuthToken):
@@ -184,15 +187,16 @@ async def authentication_options(settings: ConnectionSettings, timeout_seconds: 
     return {"authenticator": "WORKLOAD_IDENTITY", "workload_identity_provider": "OIDC", "token": token}
 
 
-def _interactive_options(login: InteractiveLogin, role: str | None, timeout_seconds: float) -> ConnectorOptions:
+def _connector_login_options(login: ConnectorLogin, role: str | None, timeout_seconds: float) -> ConnectorOptions:
     options: dict[str, object] = {
         # If the account allows it, a cached token saves the prompt of the next command.
-        "client_store_temporary_credential": True,
+        "client_store_temporary_credential": login.is_interactive,
         "authentication_timeout": int(timeout_seconds),
         # The connector copies the role into the OAuth scope, including any quotes.
         "role": qualified_as_needed((role,)) if role else None,
         "password": login.password,
         "passcode": login.passcode,
+        "token": login.token,
         "oauth_client_secret": login.client_secret,
         **dict(login.options),
     }
@@ -270,7 +274,7 @@ class StatementResult:
     query_id: str | None
 
 
-_ALLOWLIST_QUERY = sql.keywords("SELECT SYSTEM$ALLOWLIST() AS HOSTS")
+ALLOWLIST_QUERY = sql.keywords("SELECT SYSTEM$ALLOWLIST() AS HOSTS")
 
 
 @dataclass(frozen=True, slots=True)
@@ -404,7 +408,7 @@ class Connection:
 
     async def _explain_failed_download(self, statement: Sql) -> SnowflakeError:
         """Look up the storage hosts, which the driver's error omits. End the session if a new one can reach more."""
-        error = self._storage.update("" if statement is _ALLOWLIST_QUERY else await self._read_allowlist())
+        error = self._storage.update("" if statement is ALLOWLIST_QUERY else await self._read_allowlist())
         self.lost = self.lost or error.error_class is ErrorClass.SESSION
         return error
 
@@ -419,7 +423,7 @@ class Connection:
         """Return the result of SYSTEM$ALLOWLIST(), or "". Its error must not be taken for that of another statement."""
         rows: tuple[Row, ...] = ()
         with contextlib.suppress(SnowflakeError):
-            rows = (await self.execute(_ALLOWLIST_QUERY)).rows
+            rows = (await self.execute(ALLOWLIST_QUERY)).rows
         return str(rows[0]["hosts"]) if rows else ""
 
     async def close(self) -> None:
@@ -496,10 +500,10 @@ def _login_error(error: errors.Error, settings: ConnectionSettings, secrets: fro
             error_class=ErrorClass.TRANSIENT,
         )
     address = f"{settings.host}:{settings.port}"
-    if isinstance(settings.credential, InteractiveLogin):
+    if isinstance(settings.credential, ConnectorLogin):
+        confirm = ", and confirm the login in your browser or on your device" * settings.credential.is_interactive
         return LoginFailed(
-            f"the login to {address} was not completed: {cause}. Check {settings.credential.source}, and confirm the "
-            "login in your browser or on your device"
+            f"the login to {address} was not completed: {cause}. Check {settings.credential.source}{confirm}"
         )
     if any(text in cause for text in _TLS_ERROR_FRAGMENTS):
         return TlsFailed(

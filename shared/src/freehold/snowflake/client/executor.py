@@ -25,7 +25,7 @@ from freehold.audit.write_tag import WriteTag
 from freehold.audit.writes import record_writes
 from freehold.base.backoff import Backoff
 from freehold.base.clock import monotonic
-from freehold.base.sql import Sql
+from freehold.base.sql import Sql, keywords
 from freehold.snowflake.client import metrics
 from freehold.snowflake.client.circuit_breaker import CircuitBreakers
 from freehold.snowflake.client.driver import WRITE_VERBS, StatementResult
@@ -50,6 +50,9 @@ READ_RETRY_WINDOW_SECONDS = 5.0
 
 SLOW_GRANTEE_SECONDS = 900.0
 """Time for which a SHOW GRANTS TO that timed out or was refused fails again without being sent."""
+
+_TEST_QUERY = keywords("SELECT 1")
+"""Needs no object and no warehouse, so it fails only if the account does."""
 
 _MAX_LOGGED_TOKENS = 2000
 """More than fit in a log line. Masking a whole statement of 1 MB would block the event loop."""
@@ -160,6 +163,7 @@ class Executor:
                     if error.number == STATEMENT_TIMED_OUT and statement.text.startswith("SHOW "):
                         self._remember_failure(settings, statement, ListingTimedOut(statement))
                         raise ListingTimedOut(statement, error.query_id) from error
+                    await breaker.rule_out_outage(error, partial(self._test_account, session))
                     if error.number in NO_WAREHOUSE_NUMBERS and (warehouse := settings.session_warehouse):
                         error.name_warehouse(warehouse, settings.role or session.info.role)
                         await self._select_warehouse(session, warehouse)
@@ -208,6 +212,10 @@ class Executor:
             now = self._clock()
             self._failed_listings = {key: each for key, each in self._failed_listings.items() if each[0] > now}
             self._failed_listings[settings.provider, settings.role, listing.text] = now + SLOW_GRANTEE_SECONDS, error
+
+    async def _test_account(self, session: Session) -> None:
+        self._fence()
+        await session.connection.execute(_TEST_QUERY, None, None)
 
     async def _select_warehouse(self, session: Session, warehouse: str) -> None:
         """Try again to select a warehouse for the next statement. It may have been created or granted since login."""

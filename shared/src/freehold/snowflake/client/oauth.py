@@ -5,18 +5,17 @@ from __future__ import annotations
 import base64
 import re
 import ssl
-from collections.abc import Mapping
-from typing import Any
 from urllib.parse import quote_plus, urlsplit
 
 import aiohttp
 import orjson
 
 from freehold.base import redaction
+from freehold.proxies import request_arguments, select_proxy
 from freehold.snowflake.client.credentials import ClientCredentials
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import CredentialsRefused, LoginFailed, RoleNotGranted, TlsFailed, Unreachable
-from freehold.snowflake.client.settings import ConnectionSettings, Proxy
+from freehold.snowflake.client.settings import ConnectionSettings
 
 _OAUTH_ERROR_CODE = re.compile(r"[a-z_]{1,64}")
 """Format of the error codes in RFC 6749, 5.2. The rest of a response could contain anything and is never shown."""
@@ -38,16 +37,14 @@ async def fetch_token(credential: ClientCredentials, settings: ConnectionSetting
     user, password = quote_plus(credential.client_id), quote_plus(credential.client_secret)
     try:
         async with (
-            aiohttp.ClientSession(
-                timeout=aiohttp.ClientTimeout(timeout_seconds), trust_env=settings.proxy is None
-            ) as http,
+            aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(timeout_seconds)) as http,
             http.post(
                 credential.token_url,
                 data=form,
                 headers={"Accept": "application/json", "Authorization": aiohttp.encode_basic_auth(user, password)},
                 allow_redirects=False,
                 ssl=ssl.create_default_context(cadata=settings.ca_bundle),
-                **_proxy_arguments(settings.proxy, credential.token_url),
+                **request_arguments(select_proxy(urlsplit(credential.token_url).hostname or "", settings.proxy)),
             ) as response,
         ):
             return _parse_token_response(response.status, await response.read(), credential)
@@ -81,16 +78,6 @@ def _describe_http_error(error: Exception, settings: ConnectionSettings) -> str:
     if isinstance(error, aiohttp.ClientResponseError):
         return f"the proxy returned HTTP status {error.status}"
     return redaction.redact_secrets(str(error.__cause__ or error), frozenset(redaction.collect_secrets(settings)))
-
-
-def _proxy_arguments(proxy: Proxy | None, url: str) -> Mapping[str, Any]:
-    if proxy is None or proxy.bypasses(urlsplit(url).hostname or ""):
-        return {}
-    address = f"{proxy.scheme}://{proxy.host}:{proxy.port}"
-    if not proxy.user:
-        return {"proxy": address}
-    authorization = aiohttp.encode_basic_auth(proxy.user, proxy.password)
-    return {"proxy": address, "proxy_headers": {"Proxy-Authorization": authorization}}
 
 
 def _parse_token_response(status: int, body: bytes, credential: ClientCredentials) -> str:

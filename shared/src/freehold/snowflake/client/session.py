@@ -14,7 +14,7 @@ from freehold.base import sql
 from freehold.base.clock import monotonic
 from freehold.base.identifiers import unquote
 from freehold.base.sql import Sql
-from freehold.snowflake.client.credentials import ProgrammaticAccessToken, RoleScopedCredential
+from freehold.snowflake.client.credentials import RoleScopedCredential, may_be_access_token
 from freehold.snowflake.client.driver import Connection
 from freehold.snowflake.client.error_codes import ROLE_NOT_GRANTED, ErrorClass
 from freehold.snowflake.client.errors import AccountChanged, LoginFailed, RoleNotGranted, SnowflakeError
@@ -173,7 +173,7 @@ def _may_use_secondary_roles(info: SessionInfo, settings: ConnectionSettings) ->
     """Return True if secondary roles are active, or would be once another role is granted to the user."""
     requested = json.loads(info.secondary_roles).get("value") if info.secondary_roles else ""
     # A programmatic access token either allowed USE SECONDARY ROLES NONE, or is restricted to its one role.
-    follows_grants = requested == "ALL" and not isinstance(settings.credential, ProgrammaticAccessToken)
+    follows_grants = requested == "ALL" and not may_be_access_token(settings.credential)
     return bool(info.active_secondary_roles) or follows_grants
 
 

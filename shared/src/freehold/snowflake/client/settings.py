@@ -10,6 +10,7 @@ from typing import Self
 
 from cryptography import x509
 
+from freehold.proxies import Proxy
 from freehold.snowflake.client import credentials
 from freehold.snowflake.client.credentials import Credential
 from freehold.snowflake.client.errors import ConfigurationError, NotAllowedByInstallation
@@ -17,23 +18,6 @@ from freehold.snowflake.provider import authentication, login_policy
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.hosts import HOST_SEPARATOR, SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
-
-
-@dataclass(frozen=True, slots=True)
-class Proxy:
-    """An HTTP proxy. `bypass` is a comma-separated list of hosts and domains that are reached directly."""
-
-    scheme: str
-    host: str
-    port: int
-    user: str | None = None
-    password: str = field(default="", repr=False)
-    bypass: str = ""
-
-    def bypasses(self, host: str) -> bool:
-        """Return True if the host is reached directly. A domain also matches its subdomains."""
-        names = (each.strip().lower().removeprefix(".") for each in self.bypass.split(","))
-        return any(name and (host.lower() == name or host.lower().endswith(f".{name}")) for name in names)
 
 
 @dataclass(frozen=True, slots=True)

@@ -185,6 +185,30 @@ async def test_read_that_opens_circuit_raises_circuit_open(harness: ExecutorHarn
     assert harness.sent == 0
 
 
+@pytest.mark.parametrize("number", [603, 630])
+@pytest.mark.parametrize("after_outage", [False, True], ids=["closed", "half-open"])
+async def test_statement_that_always_fails_does_not_open_circuit(
+    harness: ExecutorHarness, number: int, *, after_outage: bool
+) -> None:
+    if after_outage:
+        await harness.open_circuit()
+        harness.clock.now += INITIAL_OPEN_SECONDS
+    for _ in range(3 * FAILURE_THRESHOLD):
+        harness.outcomes = [OutcomeUnknown("broken object", number=number)]
+        with pytest.raises(OutcomeUnknown):
+            await harness.write()
+        assert harness.breakers.get(SETTINGS).state is BreakerState.CLOSED
+    assert harness.calls.count("SELECT 1") == 3
+
+
+async def test_internal_errors_of_the_whole_account_open_circuit(harness: ExecutorHarness) -> None:
+    harness.outcomes = [OutcomeUnknown("internal error", number=603) for _ in range(FAILURE_THRESHOLD + 1)]
+    for _ in range(FAILURE_THRESHOLD):
+        with pytest.raises(OutcomeUnknown):
+            await harness.write()
+    assert harness.breakers.get(SETTINGS).state is BreakerState.OPEN
+
+
 async def test_circuit_that_opens_during_rate_limit_wait_stops_statement(harness: ExecutorHarness) -> None:
     harness.rate_limit_gate = asyncio.Event()
     waiting = asyncio.create_task(harness.write())

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
+from freehold.proxies import Proxy
 from freehold.snowflake.client.driver import proxy_options, result_storage_domains
 from freehold.snowflake.client.session import parse_session_info
-from freehold.snowflake.client.settings import Proxy
 from tests.harness.fakes.snowflake_client import SETTINGS
 
 ACCOUNT_SETTINGS = replace(SETTINGS, host="acme.snowflakecomputing.com", domains=(".snowflakecomputing.com",))
@@ -83,6 +83,15 @@ def test_environment_proxy_is_used_unless_no_proxy_matches(
 )
 def test_result_storage_hosts_depend_on_cloud_and_region(key: str, hosts: list[str]) -> None:
     assert list(result_storage_domains(key)) == hosts
+
+
+def test_host_in_a_range_bypasses_each_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
+    settings = replace(ACCOUNT_SETTINGS, host="10.1.2.3", domains=())
+    direct = {**BLOCKING_PROXY, "no_proxy": "10.1.2.3"}
+    assert proxy_options(replace(settings, proxy=replace(PROXY, bypass="10.0.0.0/8"))) == direct
+    monkeypatch.setenv("HTTPS_PROXY", "http://proxy")
+    monkeypatch.setenv("NO_PROXY", "10.0.0.0/8")
+    assert proxy_options(settings) == direct
 
 
 def test_azure_account_uses_blob_storage() -> None:

@@ -7,9 +7,10 @@ from pathlib import Path
 
 import pytest
 
+from freehold.proxies import Proxy
 from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.errors import ConfigurationError, NotAllowedByInstallation, NotSupported, SecretNotFound
-from freehold.snowflake.client.settings import ConnectionSettings, Proxy, build_connection_settings
+from freehold.snowflake.client.settings import ConnectionSettings, build_connection_settings
 from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy

@@ -14,7 +14,7 @@ from typing import Annotated, Any
 
 import typer
 
-from freehold.base.identifiers import InvalidName, split
+from freehold.base.identifiers import InvalidName, split, split_argument
 from freehold.snowflake.planner.role_options import AbsenceProof
 from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 
@@ -131,19 +131,19 @@ VERBOSE = SharedOption(("--verbose",), None, "Show more details.")
 WAREHOUSE = SharedOption(("--warehouse",), "WAREHOUSE", "Snowflake warehouse, written as in SQL.")
 
 
-def exact_name(text: str) -> str:
-    """Return the exact name for one identifier in SQL syntax. Other text, such as kim@example.com, is already exact."""
+def exact_name(text: str | None) -> str | None:
+    """Return the exact name for one identifier in SQL syntax. Other text, such as data-eng, is already exact."""
     with suppress(InvalidName):
-        name, *others = split(text)
+        name, *others = split(text or "")
         if not others:
             return name
-    return text
+    return text or None
 
 
 def parse_name(text: str) -> str:
     """Return the exact name for one identifier in SQL syntax, or raise a usage error."""
     try:
-        parts = split(text)
+        parts = split_argument(text)
     except InvalidName as error:
         raise typer.BadParameter(f"{error}; double-quote a name that has special characters") from error
     if len(parts) > 1:

@@ -144,8 +144,8 @@ async def test_doctor_tests_the_storage_host_without_a_large_result(
 ) -> None:
     async with running(certificate, storage_host) as (emulator, client, settings):
         address = f"{storage_host or 'localhost'}:{emulator.port}"
-        settings = replace(settings, allowed_hosts=(address,) if allowed else ())
-        (finding,) = [finding async for finding in check_hosts(client, settings, TAG)]
+        with_hosts = replace(settings, allowed_hosts=(address,) if allowed else ())
+        (finding,) = [finding async for finding in check_hosts(client, with_hosts, TAG)]
     assert finding.status == status
     assert address in finding.message
 

@@ -60,7 +60,7 @@ class IdentityProvider:
             raise web.HTTPFound(f"{query['redirect_uri']}?code=code&state={query['state']}")
         body: Any = await request.json() if await request.read() else None
         if request.path == "/session/authenticator-request":
-            if (okta := body["data"]["AUTHENTICATOR"]).startswith("https://"):
+            if (okta := body["data"]["AUTHENTICATOR"].rstrip("/")).startswith("https://"):
                 urls = {"tokenUrl": f"{okta}/api/v1/authn", "ssoUrl": f"{okta}/saml"}
                 return web.json_response({"success": True, "data": urls})
             url = f"https://{request.host}/sso?port={body['data']['BROWSER_MODE_REDIRECT_PORT']}"

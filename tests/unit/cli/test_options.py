@@ -71,12 +71,14 @@ def test_no_summary_is_cut_at_80_columns(commands: dict[str, Any]) -> None:
     assert [each for each in summaries if each.endswith("...")] == []
 
 
-@pytest.mark.parametrize(("text", "name"), [("bot", "BOT"), ('"jo@example.com"', "jo@example.com")])
+@pytest.mark.parametrize(
+    ("text", "name"), [("bot", "BOT"), ("jo@example.com", "jo@example.com"), ('"jo@example.com"', "jo@example.com")]
+)
 def test_name_is_read_as_in_sql(text: str, name: str) -> None:
     assert options.parse_name(text) == name
 
 
-@pytest.mark.parametrize("text", ["SHOP.RAW", "jo@example.com"])
+@pytest.mark.parametrize("text", ["SHOP.RAW", "jo doe"])
 def test_name_that_needs_quotes_is_a_usage_error(text: str) -> None:
     with pytest.raises(typer.BadParameter, match="double-quote"):
         options.parse_name(text)

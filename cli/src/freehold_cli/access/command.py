@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import typer
 
-from freehold.base.identifiers import InvalidName, split
+from freehold.base.identifiers import InvalidName, split_argument
 from freehold.snowflake.access.listed_grant import Principal
 from freehold_cli import console
 from freehold_cli.access import answer, mermaid
 from freehold_cli.account.login.run import run_with_login
 from freehold_cli.account.login.session import Login
+from freehold_cli.account.users import find_user_name
 from freehold_cli.options import AccessFormat, AccessOptions, LoginOptions, Subject
 
 _FORMS = {
@@ -31,7 +32,10 @@ def show_access(subject: Subject, name: str, login: LoginOptions, options: Acces
             return await answer.for_table(session, parts, expand=options.expand)
         if subject in (Subject.SCHEMA, Subject.DATABASE):
             return await answer.for_container(session, parts, expand=options.expand)
-        principal = Principal.role(parts) if subject is Subject.ROLE else Principal(subject.name, parts)
+        if subject is Subject.USER:
+            principal = Principal("USER", (await find_user_name(session.reader, parts[0]),))
+        else:
+            principal = Principal.role(parts) if subject is Subject.ROLE else Principal(subject.name, parts)
         return await answer.for_principal(session, principal, expand=options.expand)
 
     result = run_with_login(ask, login, provider_config=options.provider_config, namespace=options.namespace)
@@ -51,7 +55,7 @@ def _parse_name(subject: Subject, text: str) -> tuple[str, ...]:
     lengths, form = _FORMS[subject]
     remedy = f"use {form}, and double-quote a part that has lowercase letters or special characters"
     try:
-        parts = split(text)
+        parts = split_argument(text)
     except InvalidName as error:
         raise console.fail(f"{error}; {remedy}", console.EXIT_USAGE) from error
     if len(parts) not in lengths:

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from freehold.base.identifiers import InvalidName, split
+from freehold.base.identifiers import InvalidName, is_email_address, split_argument
 from freehold.base.identity import Binding, Identity, Name, split_arguments
 from freehold.base.text import format_age, pluralize
 from freehold.claims.acquire import check_liveness
@@ -101,15 +101,25 @@ _NAME_AND_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(]|(?!))++)(\(.*\))?')
 
 @dataclass(frozen=True, slots=True)
 class ObjectQuery:
-    """Criteria for finding claims. None matches everything, and a name without argument types all overloads."""
+    """Criteria for finding claims. None matches everything, and a name without argument types all overloads.
+
+    `ignores_case` is for an email address without quotes, whose case depends on the identity provider.
+    """
 
     name: Name | Binding
     account: str | None = None
     namespace_class: str | None = None
+    ignores_case: bool = False
 
     def matches(self, claimed: ClaimedIdentity) -> bool:
         """Return True if the claimed object matches the query."""
+        if self.ignores_case:
+            return self._matches_filters(claimed) and self.is_name(claimed.identity.name)
         return self._matches_filters(claimed) and self._matches_name(claimed.fqn, str(self.name))
+
+    def is_name(self, name: Name | Binding) -> bool:
+        """Return True if a name is the queried one."""
+        return str(name).casefold() == str(self.name).casefold() if self.ignores_case else name == self.name
 
     def resembles(self, claimed: ClaimedIdentity) -> bool:
         """Return True if the claimed object matches the query, ignoring case and any omitted leading parts."""
@@ -136,7 +146,7 @@ def parse_object_query(text: str, account: str | None, namespace_class: str | No
     kind = find_kind(namespace_class) if namespace_class else None
     object_class = kind.object_class if kind else namespace_class and namespace_class.upper()
     try:
-        return ObjectQuery(_parse_name(text.strip()), account, object_class)
+        return ObjectQuery(_parse_name(text.strip()), account, object_class, is_email_address(text.strip()))
     except InvalidName as error:
         expected = 'expected DB.SCHEMA.NAME, or DB.SCHEMA."name" to preserve case'
         raise console.fail(f"{error} ({expected})", console.EXIT_USAGE) from error
@@ -158,7 +168,7 @@ def _parse_name(text: str) -> Name | Binding:
     name_match = _NAME_AND_ARGUMENTS.fullmatch(text)
     if name_match is None:
         raise InvalidName(f"invalid object name {text!r}")
-    parts = split(name_match[1].strip())
+    parts = split_argument(name_match[1].strip())
     if name_match[2] is None:
         return Name(parts)
     try:

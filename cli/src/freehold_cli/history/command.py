@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import typer
 
-from freehold.base.identifiers import InvalidName, split_signature
+from freehold.base.identifiers import InvalidName, is_email_address, split_signature
 from freehold.base.text import suggest
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold_cli import console
@@ -48,7 +48,7 @@ def show_history(name: str, login: LoginOptions, options: HistoryOptions) -> Non
 
 def _parse_subject(name: str, type_text: str) -> Subject:
     try:
-        parts = split_signature(name)
+        parts = (name,) if is_email_address(name) else split_signature(name)
     except InvalidName as error:
         raise ConfigurationError(f"{error}; double-quote a part that has special characters") from error
     if len(parts) not in _FORMS:

@@ -7,7 +7,7 @@ from dataclasses import asdict
 
 import typer
 
-from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identifiers import display_name
 from freehold.base.text import format_names, micro_time, pluralize, truncate_middle
 from freehold.snowflake.sql import query_tag
 from freehold.snowflake.sql.masking import mask_secrets
@@ -22,7 +22,7 @@ _MAX_STATEMENT_BYTES = 600
 def to_document(history: History) -> dict[str, object]:
     """Return the document for `--output json`."""
     return {
-        "name": qualified_as_needed(history.name),
+        "name": display_name(history.name),
         "previousNames": _previous_names(history),
         **_period_fields(history.period),
         "complete": not (history.gaps or history.unresolved),
@@ -36,12 +36,12 @@ def to_document(history: History) -> dict[str, object]:
 
 def print_changes(history: History) -> None:
     """Print the changes, with the newest one last."""
-    queries, name = history.changes.queries, qualified_as_needed(history.name)
+    queries, name = history.changes.queries, display_name(history.name)
     if previous := _previous_names(history):
         name += f" (previously {format_names(previous)})"
     console.print_heading(f"Found {pluralize(len(queries), 'change')} of {name} {_describe_period(history.period)}.")
     for query in queries:
-        user, role = (qualified_as_needed([each]) for each in (query.user, query.role))
+        user, role = (display_name([each]) for each in (query.user, query.role))
         console.print_heading(f"\n{format_time(query.time)}  user {user}  role {role}")
         for line in _details(query):
             typer.echo(f"  {console.escape_unprintable(line)}")
@@ -57,7 +57,7 @@ def warnings(history: History) -> Iterator[str]:
         count = pluralize(len(history.unresolved), "statement")
         yield f"{count} with a variable or an unreadable name may also apply; see `unresolved` in --output json"
     if history.similar_names and not history.changes.queries:
-        names = format_names([qualified_as_needed(each) for each in history.similar_names])
+        names = format_names([display_name(each) for each in history.similar_names])
         yield f"NAME must be exact and fully qualified; did you mean {names}?"
 
 
@@ -86,7 +86,7 @@ def _query_fields(query: Query) -> dict[str, object]:
 
 
 def _previous_names(history: History) -> list[str]:
-    return sorted(map(qualified_as_needed, history.changes.names - {history.name}))
+    return sorted(map(display_name, history.changes.names - {history.name}))
 
 
 def _period_fields(period: Period) -> dict[str, str]:

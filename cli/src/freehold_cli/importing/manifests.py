@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from freehold.api.annotations import DOTTED_NAMES
-from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identifiers import display_name
 from freehold.base.identity import Name
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind
@@ -195,7 +195,7 @@ def _text(resource: ImportedResource) -> str:
 
 
 def _source(resource: ImportedResource) -> str:
-    return resource.source or f"{resource.kind} {qualified_as_needed(resource.name)}"
+    return resource.source or f"{resource.kind} {display_name(resource.name)}"
 
 
 def _entry(resource: ImportedResource, options: RenderOptions) -> _Entry:

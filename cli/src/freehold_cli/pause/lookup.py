@@ -124,7 +124,7 @@ def _is_related(query: ObjectQuery, claim: ClaimSpec) -> bool:
 def _is_binding_on(query: ObjectQuery, claim: ClaimSpec) -> bool:
     """Return True if a claim is on a grant or an attachment that names the queried object."""
     named = claim.identity.identity.named_objects
-    return not query.matches(claim.identity) and any(identity.name == query.name for identity in named)
+    return not query.matches(claim.identity) and any(query.is_name(identity.name) for identity in named)
 
 
 def _by_holder(claims: Iterable[Claim]) -> dict[Key, str]:

@@ -11,7 +11,6 @@ import orjson
 import yaml
 
 from freehold.api.lockouts import Lockout
-from freehold.base.sql import MASK
 from freehold.catalog.prerequisites import Advice
 from freehold.kube.objects import Key
 from freehold.snowflake.model.steps import FieldDiff
@@ -161,7 +160,7 @@ class PlanEntry:
     @property
     def details(self) -> list[str]:
         """A line for each difference, and then one for each error, or else for the reason."""
-        differences = [_format_difference(difference) for difference in self.differences]
+        differences = [str(difference) for difference in self.differences]
         reasons = [str(error) for error in self.errors] or [self.reason]
         return differences + [reason for reason in reasons if reason]
 
@@ -179,7 +178,7 @@ class PlanEntry:
             "object": self.object,
             "action": self.action.value,
             "fields": [
-                {"name": diff.name, "action": "reset" if diff.reset else "set", "message": _format_difference(diff)}
+                {"name": diff.name, "action": "reset" if diff.reset else "set", "message": str(diff)}
                 for diff in self.differences
             ],
             "statements": list(self.statements),
@@ -288,14 +287,6 @@ def format_statement(statement: str, *, indent: str) -> str:
     """
     lines = ["\t".join(escape_unprintable(part) for part in line.split("\t")) for line in statement.split("\n")]
     return f"\n{indent}".join(lines) + ";"
-
-
-def _format_difference(difference: FieldDiff | ObjectFieldDiff) -> str:
-    """Return the text of a difference. If both values are masked, say only that the field differs.
-
-    The current value of a body stays masked, because it need not come from a manifest.
-    """
-    return str(difference).replace(f" is {MASK}, should be {MASK}", " differs")
 
 
 def _loses_something(difference: FieldDiff | ObjectFieldDiff) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identifiers import display_name
 from freehold.kube.objects import Key
 from freehold.snowflake.access.graph import AccessGraph
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
@@ -37,8 +37,8 @@ class Securable:
 
     @property
     def name(self) -> str:
-        """The name in SQL syntax."""
-        return qualified_as_needed(self.parts)
+        """The name as the CLI shows and accepts it."""
+        return display_name(self.parts)
 
     @property
     def principal(self) -> Principal:

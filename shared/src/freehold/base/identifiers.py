@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from typing import TypeVar
 
 from freehold.base.text_cache import text_cache
@@ -23,6 +23,7 @@ _MAX_PARTS = 8
 _UNQUOTED = re.compile(r"[A-Za-z_][A-Za-z0-9_$]*")
 _SQL_PART = re.compile(r'"((?:[^"]|"")+)"|([A-Za-z_][A-Za-z0-9_$]*)')
 _EXACT_PART = re.compile(r'"((?:[^"]|"")+)"|([^."()]+)')
+_EMAIL_ADDRESS = re.compile(r"[\w.%+'#$-]+@[\w-]+(?:\.[\w-]+)*")
 _BEFORE_ARGUMENTS = re.compile(r'((?:"[^"]*"|[^"(]|(?!))*+)\(')
 
 
@@ -60,10 +61,25 @@ def qualified_as_needed(parts: Iterable[str]) -> str:
     return ".".join(quote(each) if needs_quotes(each) else each for each in parts)
 
 
+def is_email_address(name: str) -> bool:
+    """Return True for a name such as kim@example.com. Identity providers give such names to the users they create."""
+    return _EMAIL_ADDRESS.fullmatch(name) is not None
+
+
+def display_name(parts: Sequence[str]) -> str:
+    """Return a name as a person types it: like `qualified_as_needed`, but an email address has no quotes."""
+    return parts[0] if len(parts) == 1 and is_email_address(parts[0]) else qualified_as_needed(parts)
+
+
+def split_argument(text: str) -> tuple[str, ...]:
+    """Split a name on the command line, like `split`. An email address is one name, and keeps its case."""
+    return (validate_name(text),) if is_email_address(text) else split(text)
+
+
 def split(text: str) -> tuple[str, ...]:
     """Split a dotted name in SQL syntax into exact names, or raise InvalidName. Unquoted parts become uppercase.
 
-    Use it for SQL text, Snowflake's output and command-line arguments. Use `split_exact` for a field of a spec.
+    Use it for SQL text and Snowflake's output. Use `split_exact` for a field of a spec.
     """
     if parts := _match_parts(text, _SQL_PART.match, str.upper):
         return parts

@@ -83,3 +83,30 @@ def suggest(word: str, candidates: Iterable[str]) -> str:
 def with_article(kind: str) -> str:
     """Return the name of a kind with its indefinite article, such as "an AccountRole" or "a User"."""
     return f"{'an' if kind.startswith(tuple('AEIO')) else 'a'} {kind}"
+
+
+_EXCERPT_LENGTH = 400
+_EXCERPT_CONTEXT = 60
+
+
+def excerpts(old: str, new: str) -> tuple[str, str]:
+    """Return two texts, or, if both are long, the parts around their difference.
+
+    A condition is cut off, so the edit in the last line of a view would otherwise not be visible.
+    """
+    if min(len(old), len(new)) <= _EXCERPT_LENGTH:
+        return old, new
+    same_start = _common_length(old, new)
+    same_end = _common_length(old[same_start:][::-1], new[same_start:][::-1])
+    start = max(same_start - _EXCERPT_CONTEXT, 0)
+
+    def cut(text: str) -> str:
+        end = min(len(text) - same_end + _EXCERPT_CONTEXT, start + _EXCERPT_LENGTH)
+        return f"{'…' if start else ''}{text[start:end]}{'…' if end < len(text) else ''}"
+
+    return cut(old), cut(new)
+
+
+def _common_length(first: str, second: str) -> int:
+    differing = (index for index, (left, right) in enumerate(zip(first, second, strict=False)) if left != right)
+    return next(differing, min(len(first), len(second)))

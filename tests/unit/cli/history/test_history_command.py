@@ -237,3 +237,10 @@ def test_newer_object_with_the_same_name_hides_no_bulk_grant() -> None:
     account, grant = Account(), "grant select on all tables in database hr to role r"
     account.as_bob("create database hr", "create table payroll (n int)", grant, "create stage payroll")
     assert grant in statements(account.document("hr.public.payroll"))
+
+
+@pytest.mark.slow
+def test_user_is_found_by_an_email_address_in_any_case() -> None:
+    account = Account()
+    account.as_bob('create user "KIM@EXAMPLE.COM"')
+    assert "Found 1 change of KIM@EXAMPLE.COM from" in account.history("kim@example.com").stdout

@@ -96,13 +96,11 @@ async def open_login(
     """
     if options.connection and options.provider_file:
         raise ConfigurationError("--connection and --provider-file are mutually exclusive; remove one")
-    own_namespace, _, name = (provider_config or "").rpartition("/")
+    name = (provider_config or "").rpartition("/")[2]
     resource_namespace = namespace or context_namespace(options.context)
-    named = None
-    if name or options.provider_file:
-        named = ProviderReference.model_construct(name=name or "default", namespace=own_namespace or None)
-    has_own_login = options.connection or options.provider_file
-    skips_cluster = bool(has_own_login) and not (needs_cluster or options.context or provider_config or namespace)
+    named = _named_reference(provider_config, options)
+    has_own_login = any((options.connection, options.provider_file))
+    skips_cluster = has_own_login and not any((needs_cluster, options.context, provider_config, namespace))
     async with AsyncExitStack() as stack:
         cluster, reference, config, problem = (
             (None, named or ProviderReference(), None, "")
@@ -120,7 +118,7 @@ async def open_login(
             provider, settings = None, _connection_settings(options.connection, missing, is_required=bool(name))
         if problem:
             console.warning(f"the claims in the cluster are not checked: {problem}")
-        settings = settings.with_role(exact_name(options.login_role) if options.login_role else None)
+        settings = settings.with_role(exact_name(options.login_role))
         settings = replace(settings, warehouse=warehouse or settings.warehouse)
         limiter = RateLimiter()
         client = SnowflakeClient("freehold-cli", statement_timeout=_STATEMENT_TIMEOUT, rate_limiter=limiter)
@@ -137,6 +135,14 @@ async def open_login(
         shared_with = resource_namespace if reference.namespace else None
         login = Login(reader, provider, cluster, skips_cluster=skips_cluster)
         yield _with_provider_details(login, config, options, shared_with)
+
+
+def _named_reference(provider_config: str | None, options: LoginOptions) -> ProviderReference | None:
+    """Return the reference for `[NAMESPACE/]NAME`, or None if the default of the Namespace applies."""
+    namespace, _, name = (provider_config or "").rpartition("/")
+    if name or options.provider_file:
+        return ProviderReference.model_construct(name=name or "default", namespace=namespace or None)
+    return None
 
 
 def rate_limits(providers: Iterable[Provider], own: RateLimit) -> RateLimits:

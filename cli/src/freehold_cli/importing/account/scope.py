@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from functools import cached_property, partial
 
 from freehold.base import sql
-from freehold.base.identifiers import qualified_as_needed, unquote, with_arguments
+from freehold.base.identifiers import display_name, unquote, with_arguments
 from freehold.base.identity import Binding, Identity, Name
 from freehold.snowflake.access.listed_grant import Principal
 from freehold.snowflake.client.errors import SnowflakeError
@@ -183,4 +183,4 @@ def is_system_object(kind: Kind, listed: ListedObject) -> bool:
 
 def describe(object_type: str, name: Name) -> str:
     """Return an object as messages name it, such as `schema SALES.RAW`."""
-    return f"{object_type.lower()} {with_arguments(qualified_as_needed(name.parts), name.arguments)}"
+    return f"{object_type.lower()} {with_arguments(display_name(name.parts), name.arguments)}"

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 
 import typer
 
-from freehold.base.identifiers import qualified_as_needed, with_arguments
+from freehold.base.identifiers import display_name, with_arguments
 from freehold.base.text import pluralize
 from freehold.snowflake.access.listed_grant import ListedGrant
 from freehold_cli import console
@@ -76,4 +76,4 @@ def _grant_rows(grants: Iterable[ListedGrant]) -> list[tuple[str, str, str]]:
 
 
 def _name(listed: ListedObject) -> str:
-    return with_arguments(qualified_as_needed(listed.parts), listed.name.arguments)
+    return with_arguments(display_name(listed.parts), listed.name.arguments)

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
-from freehold.base.identifiers import qualified_as_needed, with_arguments
+from freehold.base.identifiers import display_name, with_arguments
 from freehold.base.text import format_names, pluralize
 from freehold.snowflake.access.graph import Container, Privilege
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
@@ -222,8 +222,8 @@ def _group_by_type(targets: Iterable[Grant]) -> dict[str, list[Grant]]:
 
 def _format_place(container: Container, targets: Collection[Grant]) -> str:
     """Return the name of a container, or `12 schemas of SHOP (...)` for a database whose schemas share a phrase."""
-    name = qualified_as_needed(container) or "the account"
-    schemas = sorted({qualified_as_needed(target.parts[1:2]) for target in targets if len(target.parts) > 1})
+    name = display_name(container) or "the account"
+    schemas = sorted({display_name(target.parts[1:2]) for target in targets if len(target.parts) > 1})
     if len(container) == 1 and schemas:
         return f"{pluralize(len(schemas), 'schema')} of {name} ({format_names(schemas)})"
     return name
@@ -258,7 +258,7 @@ def _format_objects(object_type: str, targets: Sequence[Grant], *, without_schem
     names = []
     for target in targets:
         parts = target.parts[2:] if without_schema else target.parts
-        names.append(with_arguments(qualified_as_needed(parts), target.arguments))
+        names.append(with_arguments(display_name(parts), target.arguments))
     noun = _plural(object_type) if len(names) > 1 else object_type.lower()
     return f"{noun} {format_names(sorted(names))}"
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from asyncio import CancelledError
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 import typer
 
@@ -20,6 +20,7 @@ from freehold_cli.account.login.progress import show_progress
 from freehold_cli.account.login.run import run_with_login
 from freehold_cli.account.login.session import Login
 from freehold_cli.account.reader import AccountReader
+from freehold_cli.account.users import find_user_name
 from freehold_cli.options import LoginOptions, TenantRemoveOptions
 from freehold_cli.tenant.names import TenantNames, parse_team
 from freehold_cli.tenant.remove import output
@@ -70,6 +71,11 @@ class _Run:
 
     async def run(self) -> None:
         await self._check_login()
+        self.options = replace(
+            self.options,
+            user=[await find_user_name(self.account, name) for name in self.options.user or ()],
+            keep_user=[await find_user_name(self.account, name) for name in self.options.keep_user or ()],
+        )
         first = last = await self._plan()
         similar = set(first.team.similar_users) - self._administrator.protected
         if first.phases or self.options.dry_run:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 import typer
 
 from freehold.api.annotations import ABANDON_DEPENDENTS
-from freehold.base.identifiers import qualified_as_needed
+from freehold.base.identifiers import display_name
 from freehold.base.text import format_names
 from freehold.kube.objects import Key
 from freehold.snowflake.access.listed_grant import Principal
@@ -22,7 +22,7 @@ def print_objects(heading: str, team: Team) -> None:
     """Print one row for each type of object that the team has, from the account level down."""
     by_type = defaultdict[str, list[str]](list)
     for each in sorted(team.owned.values(), key=lambda each: (len(each.parts), each.type, each.parts)):
-        by_type[each.type].append(qualified_as_needed(each.parts))
+        by_type[each.type].append(display_name(each.parts))
     console.print_heading(f"\n{heading}")
     rows = [(object_type, f"{len(names):,}", format_names(names)) for object_type, names in by_type.items()]
     console.print_table(("TYPE", "COUNT", "NAMES"), rows)

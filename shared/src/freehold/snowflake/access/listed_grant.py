@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from freehold.base.identifiers import printed_forms, qualified_as_needed, unquote, with_arguments
+from freehold.base.identifiers import display_name, printed_forms, unquote, with_arguments
 from freehold.base.identity import Name
 from freehold.base.text import pluralize
 from freehold.snowflake.grants.grant import (
@@ -39,8 +39,8 @@ class Principal(Grantee):
 
     @property
     def name(self) -> str:
-        """The name in SQL syntax."""
-        return qualified_as_needed(self.parts)
+        """The name as the CLI shows and accepts it."""
+        return display_name(self.parts)
 
     def to_json(self) -> dict[str, object]:
         """Return the fields for the output of the CLI."""
@@ -92,10 +92,10 @@ class ListedGrant(NamedTuple):
 
     @property
     def object_name(self) -> str:
-        """The name of the object or container in SQL syntax. Empty for the account."""
+        """The name of the object or container, as the CLI shows it. Empty for the account."""
         if not self.recognized:
             return self.grant.parts[0]
-        return with_arguments(qualified_as_needed(self.grant.parts), self.grant.arguments)
+        return with_arguments(display_name(self.grant.parts), self.grant.arguments)
 
     @property
     def securable(self) -> str:

@@ -95,6 +95,10 @@ class Codec:
         """Return the part of the observed value that is relevant to the desired one, which is None for a reset."""
         return observed
 
+    def differing_parts(self, _old: Any, _new: Any, /) -> tuple[object, object] | None:
+        """Return the parts of two documents that differ, for a message. They are shown even if the field is masked."""
+        return None
+
     def without_create_only(self, value: Any, /) -> Any:
         """Return a spec value without the nested values that CREATE OR ALTER rejects."""
         return value

@@ -20,6 +20,7 @@ from freehold.api.risks import Risks
 from freehold.base import sql
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
+from freehold.base.text import excerpts
 from freehold.snowflake.model.codecs import Boolean, CanonicalSql, Choice, Codec, Number
 from freehold.snowflake.model.observation import (
     PARSE_ERRORS,
@@ -230,6 +231,7 @@ class ItemDiff:
         causes: Other tracked names whose change in the spec leads to this difference, such as `columns[AGE]`.
         on_change: Snowflake does not report the item, so it differs only while its current value has not been sent.
         replaces: The actions replace an item as a whole, so it loses the keys that no field manages.
+        may_be_compiled: The observed expression may be Snowflake's compiled form of the declared one.
     """
 
     path: str
@@ -243,6 +245,7 @@ class ItemDiff:
     restored: str = ""
     on_change: bool = False
     replaces: bool = False
+    may_be_compiled: bool = False
 
 
 def any_change(_old: object, _new: object) -> bool:
@@ -535,6 +538,15 @@ class Property:
     def format_value(self, value: object) -> str:
         """Format a spec value or canonical value for display. Secret values are masked."""
         return sql.MASK if self.secret and value is not None and value is not UNKNOWN else _format_value(value)
+
+    def format_difference(self, old: object, new: object) -> tuple[str, str] | None:
+        """Format two values so that a reader sees where they differ. Return None if both are masked."""
+        if all(value is not None and value is not UNKNOWN for value in (old, new)):
+            if parts := self.codec.differing_parts(old, new):
+                return excerpts(_format_value(parts[0]), _format_value(parts[1]))
+            if self.secret:
+                return None
+        return excerpts(self.format_value(old), self.format_value(new))
 
     def assignment(self, value: Any) -> Sql:
         """Build `KEYWORD = value`. A value that is already `Sql` is used unchanged."""

@@ -101,9 +101,11 @@ class FieldDiff(ItemDiff):
     def __str__(self) -> str:
         if self.message:
             return f"{self.name} {self.message}"
-        format_value = self.field.property.format_value
-        expectation = "should be reset" if self.reset else f"should be {format_value(self.desired)}"
-        return f"{self.name} is {format_value(self.observed)}, {expectation}"
+        values = self.field.property.format_difference(self.observed, self.desired)
+        if values is None:
+            return f"{self.name} differs"
+        observed, desired = values
+        return f"{self.name} is {observed}, should be {'reset' if self.reset else desired}"
 
     @property
     def message_with_remedy(self) -> str:
@@ -122,6 +124,8 @@ class FieldDiff(ItemDiff):
             return f"{self.name} was set"
         if self.message:
             return f"{self.name} was {'dropped' if self.reset else 'added'}"
-        format_value = self.field.property.format_value
-        outcome = "reset" if self.reset else format_value(self.desired)
-        return f"{self.name} was {format_value(self.observed)}, is now {outcome}"
+        values = self.field.property.format_difference(self.observed, self.desired)
+        if values is None:
+            return f"{self.name} was changed"
+        observed, desired = values
+        return f"{self.name} was {observed}, is now {'reset' if self.reset else desired}"

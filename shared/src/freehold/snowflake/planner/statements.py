@@ -256,7 +256,8 @@ def with_recreate_fallback(
         if build_create_or_alter(kind, target, spec, observation, diffs) is not None:
             return diffs
         if missing := _values_lost(kind, spec, observation, diffs):
-            remedy = f"to change it in place, also set {', '.join(missing)} in the spec"
+            names = ", ".join(missing)
+            remedy = f"to change it in place, also set {names} in the spec; a recreation loses the current {names}"
     return tuple(
         replace(diff, change=Change.RECREATE, remedy=remedy) if diff.change is Change.CREATE_OR_ALTER else diff
         for diff in diffs

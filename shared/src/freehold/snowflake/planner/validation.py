@@ -14,7 +14,7 @@ from freehold.api.messages import field_error, field_sentence
 from freehold.api.model import Model, nested_model
 from freehold.snowflake.model.capabilities import FoundDependents, format_harms
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.property import ClausePosition, spec_fields
+from freehold.snowflake.model.property import ClausePosition, Property, spec_fields
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.steps import format_resets
 from freehold.snowflake.planner import diff
@@ -144,20 +144,19 @@ def recreate_errors(
 ) -> dict[str, str]:
     """Return a message for each spec change that requires recreating the object, by the path of its field."""
     return {
-        field.name: field_sentence(
-            f"spec.{field.name}", f"cannot be {_format_change(field.property.format_value, before, after)}"
-        )
+        field.name: field_sentence(f"spec.{field.name}", f"cannot be {_format_change(field.property, before, after)}")
         for field, before, after in diff.changes_requiring_recreate(kind, old, new, known)
     }
 
 
-def _format_change(format_value: Callable[[Any], str], before: object, after: object) -> str:
+def _format_change(prop: Property, before: object, after: object) -> str:
     """Return the words that follow "cannot be" in the message about an immutable field."""
     if before is None:
         return "set after creation"
     if after is None:
         return "removed after creation"
-    return f"changed from {format_value(before)} to {format_value(after)}"
+    values = prop.format_difference(before, after)
+    return f"changed from {values[0]} to {values[1]}" if values else "changed"
 
 
 def signature_change(kind: Kind, old: SnowflakeSpec, new: SnowflakeSpec) -> str | None:

@@ -1,12 +1,17 @@
-"""Recognition of the expressions in a table definition that cannot read anything but their own row.
+"""The expressions in a table definition, such as column defaults and virtual columns.
 
-Snowflake evaluates a column default or a virtual column with the rights of the table's owner, and it may call a
-function or use a sequence in any database ("CREATE TABLE" in the SQL reference).
+Snowflake evaluates them with the rights of the table's owner, and they may call a function or use a sequence in any
+database ("CREATE TABLE" in the SQL reference). It shows them compiled, in a form that it does not document.
 """
 
 from __future__ import annotations
 
-from freehold.snowflake.sql.lexer import InvalidBody, is_word, tokenize
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from freehold.snowflake.sql import datatypes
+from freehold.snowflake.sql.lexer import InvalidBody, canonical_tokens, is_word, tokenize
 
 _FUNCTIONS = frozenset({
     "ABS", "ARRAY_CONSTRUCT", "CAST", "CEIL", "COALESCE", "CONCAT", "CONCAT_WS", "CONTAINS", "CONVERT_TIMEZONE",
@@ -47,3 +52,81 @@ def reads_only_its_row(text: str) -> bool:
         if is_name and (called not in _BEFORE_PARENTHESES or tokens.at(index - 2) in (".", "!")):
             return False
     return True
+
+
+# --- The compiled form ---
+
+_EXPANSIONS = {
+    "GETDATE": ("CURRENT_TIMESTAMP",),
+    "SYSTIMESTAMP": ("CURRENT_TIMESTAMP",),
+    "SYSDATE": canonical_tokens("CONVERT_TIMEZONE('UTC', CURRENT_TIMESTAMP::TIMESTAMP_TZ)::TIMESTAMP_NTZ"),
+}
+"""The functions that DESCRIBE TABLE is known to show as others."""
+
+
+@dataclass(frozen=True, slots=True)
+class Outline:
+    """An expression without the spellings that compilation changes. Equal outlines mean the same expression.
+
+    Attributes:
+        tokens: The tokens without casts and parentheses.
+        casts: The sorted types of the casts.
+    """
+
+    tokens: tuple[str, ...]
+    casts: tuple[str, ...]
+
+    def is_shown_as(self, shown: Outline) -> bool:
+        """Return True if `shown` differs at most by more casts. Snowflake writes out the implicit ones."""
+        return self.tokens == shown.tokens and not Counter(self.casts) - Counter(shown.casts)
+
+
+def outline(text: str) -> Outline:
+    """Return the outline of an expression."""
+    tokens = [part for token in canonical_tokens(text) for part in _EXPANSIONS.get(token, (token,))]
+    kept: list[str] = []
+    casts = []
+    position = 0
+    while position < len(tokens):
+        word = tokens[position]
+        position += 1
+        if word == ":" and tokens[position : position + 1] == [":"]:
+            continue
+        if word == "AS" or tokens[position - 2 : position] == [":", ":"]:
+            end = _end_of_type(tokens, position)
+            data_type = datatypes.parse_observed("".join(tokens[position:end]))
+            # Only the scale of a number changes a value that fits.
+            casts.append(str(data_type) if data_type.base == "NUMBER" else data_type.base)
+            position = end
+        elif word not in ("CAST", "(", ")"):
+            kept.append(word)
+    return Outline(tuple(kept), tuple(sorted(casts)))
+
+
+def _end_of_type(tokens: Sequence[str], start: int) -> int:
+    """Return the position after a type such as DATE or NUMBER(10, 2)."""
+    end = start + 1
+    while tokens[start + 1 : start + 2] == ["("] and end < len(tokens) and tokens[end - 1] != ")":
+        end += 1
+    return end
+
+
+def may_expand_to(declared: str, shown: str) -> bool:
+    """Return True if `shown` could be the compiled form: it has more calls, and reads no other column.
+
+    For example, `V:city::STRING` becomes `TO_CHAR(GET_PATH(V, 'city'))`. Another function or column in the place of
+    the declared one is a real difference.
+    """
+    declared_tokens = canonical_tokens(declared)
+    shown_tokens = canonical_tokens(shown)
+    if len(list(_calls(shown_tokens))) <= len(list(_calls(declared_tokens))):
+        return False
+    names = {token for token in outline(shown).tokens if is_word(token) or token.startswith('"')}
+    return names.difference(_calls(shown_tokens)) <= set(declared_tokens)
+
+
+def _calls(tokens: Sequence[str]) -> Iterator[str]:
+    """Yield the name of each function that is called. Casts and their types are not calls."""
+    for before, name, following in zip(("", *tokens), tokens, tokens[1:], strict=False):
+        if following == "(" and is_word(name) and name != "CAST" and before not in ("AS", ":"):
+            yield name

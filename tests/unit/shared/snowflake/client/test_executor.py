@@ -198,7 +198,7 @@ async def test_statement_that_always_fails_does_not_open_circuit(
         with pytest.raises(OutcomeUnknown):
             await harness.write()
         assert harness.breakers.get(SETTINGS).state is BreakerState.CLOSED
-    assert harness.calls.count("SELECT 1") == 3
+    assert harness.calls.count("SELECT 1") == 3 + after_outage
 
 
 async def test_internal_errors_of_the_whole_account_open_circuit(harness: ExecutorHarness) -> None:

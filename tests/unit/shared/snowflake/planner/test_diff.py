@@ -109,8 +109,8 @@ def test_corrected_diff_is_described_in_past_tense(diff: FieldDiff, expected: st
 def test_secret_is_redacted_in_diff_and_statement() -> None:
     metadata = Property(sql="PASSWORD", secret=True)
     diff = FieldDiff("", "tops3cret", "0ld", Change.ALTER, field=SpecField("password", "password", metadata))
-    assert str(diff) == "password is '***', should be '***'"
-    assert diff.corrected_message == "password was '***', is now '***'"
+    assert str(diff) == "password differs"
+    assert diff.corrected_message == "password was changed"
     assignment = metadata.assignment("tops3cret")
     assert assignment.text == "PASSWORD = 'tops3cret'"
     assert str(assignment) == "PASSWORD = '***'"

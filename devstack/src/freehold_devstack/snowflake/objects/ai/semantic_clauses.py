@@ -14,7 +14,7 @@ Element = dict[str, Any]
 """A table, relationship, fact, dimension, metric or verified query. Its uppercase keys are rows of DESCRIBE."""
 
 EXPRESSIONS = ("FACTS", "DIMENSIONS", "METRICS")
-_AFTER_EXPRESSION = ("WITH SYNONYMS", "WITH CORTEX", "WITH TAG", "TAG (", "COMMENT =")
+_AFTER_EXPRESSION = ("WITH SYNONYMS", "WITH CORTEX", "WITH TAG", "TAG (", "COMMENT =", "SAMPLE_VALUES (", "IS_ENUM")
 
 
 def _identifiers(parser: Parser) -> list[str]:
@@ -111,6 +111,11 @@ def _expression(parser: Parser, clause: str) -> Element:
     parser.expect("AS")
     found |= {"EXPRESSION": parser.expression(*_AFTER_EXPRESSION), "DATA_TYPE": None}
     found |= _annotations(parser)
+    # The syntax is that of GET_DDL in real accounts. The rows of DESCRIBE are assumed to be like that of SYNONYMS.
+    if clause != "METRICS" and parser.accept("SAMPLE_VALUES"):
+        found["SAMPLE_VALUES"] = parser.parenthesized_list_of(parser.string)
+    if clause == "DIMENSIONS" and parser.accept("IS_ENUM"):
+        found["IS_ENUM"] = True
     if clause == "DIMENSIONS" and parser.accept("WITH", "CORTEX", "SEARCH", "SERVICE"):
         found["service"] = parser.name(parts=3)
         if parser.accept("USING"):

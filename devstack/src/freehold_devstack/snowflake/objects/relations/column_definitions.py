@@ -24,7 +24,7 @@ from freehold_devstack.snowflake.objects.relations.columns import (
 from freehold_devstack.snowflake.objects.relations.constraints import CONSTRAINTS, Constraint, parse_constraint
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.bodies import BodyOrigin, Expression, parse_expression
-from freehold_devstack.snowflake.sql.datatypes import DataType, parse_data_type
+from freehold_devstack.snowflake.sql.datatypes import DataType, data_type, parse_data_type
 from freehold_devstack.snowflake.sql.parser import Name, Parser, format_name, phrases
 from freehold_devstack.snowflake.sql.tokens import TokenKind
 
@@ -209,21 +209,33 @@ def _check_default(column: RelationColumn, expression: Expression) -> None:
         raise errors.default_type(str(column.type), str(actual_type), column.name)
 
 
-def _type_family(data_type: DataType) -> str:
+def _type_family(type_: DataType) -> str:
     """Return the type's family. Snowflake converts implicitly within a family."""
-    if data_type.base in {"NUMBER", "FLOAT", "DECFLOAT"}:
+    if type_.base in {"NUMBER", "FLOAT", "DECFLOAT"}:
         return "number"
-    return "moment" if data_type.base == "DATE" or data_type.base.startswith("TIMESTAMP") else data_type.base
+    return "moment" if type_.base == "DATE" or type_.base.startswith("TIMESTAMP") else type_.base
+
+
+_COMPILED_CALLS = {
+    "GETDATE()": "CURRENT_TIMESTAMP()",
+    "SYSTIMESTAMP()": "CURRENT_TIMESTAMP()",
+    "SYSDATE()": "CAST(CONVERT_TIMEZONE('UTC', CAST(CURRENT_TIMESTAMP() AS TIMESTAMP_TZ(9))) AS TIMESTAMP_NTZ(9))",
+}
+"""From the published output of real accounts, as in issue 334 of littleK0i/SnowDDL."""
 
 
 def _format_default(expression: Expression) -> str:
-    """Format a default as DESCRIBE does, with keywords in uppercase and parentheses after functions."""
+    """Format a default as DESCRIBE does: in uppercase, with parentheses after functions and with CAST for `::`."""
     if expression.is_parenthesized:
         return _format_default(parse_expression(expression.text[1:-1].strip()))
     if expression.is_literal:
         return expression.text if "'" in expression.text else expression.text.upper()
-    call = re.fullmatch(r"(\w+)\s*(\(\s*\))?", expression.text)
-    return f"{call[1].upper()}()" if call else expression.text
+    if cast := re.fullmatch(r"(\w+(?:\(\))?|'[^']*')::(\w+(?:\([\d, ]+\))?)", expression.text):
+        return f"CAST({_format_default(parse_expression(cast[1]))} AS {data_type(cast[2])})"
+    if call := re.fullmatch(r"(\w+)\s*(\(\s*\))?", expression.text):
+        text = f"{call[1].upper()}()"
+        return _COMPILED_CALLS.get(text, text)
+    return expression.text
 
 
 # --- Virtual columns ---

@@ -33,12 +33,13 @@ PROPERTY_NAMES = frozenset({
     "CONSTRAINT_TYPE", "START_COLUMN", "END_COLUMN", "SYNONYMS", "TABLE", "FOREIGN_KEY", "REF_TABLE", "REF_KEY",
     "EXPRESSION", "DATA_TYPE", "ACCESS_MODIFIER", "CORTEX_SEARCH_SERVICE_DATABASE_NAME",
     "CORTEX_SEARCH_SERVICE_SCHEMA_NAME", "CORTEX_SEARCH_SERVICE_NAME", "CORTEX_SEARCH_SERVICE_COLUMN_NAME", "QUESTION",
-    "VERIFIED_AT", "VERIFIED_BY", "ONBOARDING_QUESTION", "SQL",
+    "VERIFIED_AT", "VERIFIED_BY", "ONBOARDING_QUESTION", "SQL", "SAMPLE_VALUES", "IS_ENUM",
 })  # fmt: skip
 """The properties that the items read, or that follow from those."""
 
 _Names = Annotated[list[PartName], Field(min_length=1, max_length=32)]
 _Line = Annotated[Text, Field(min_length=1, max_length=4096)]
+_SampleValue = Annotated[Text, Field(max_length=4096)]
 
 
 class Item(Model):
@@ -282,12 +283,20 @@ class _RowExpression(_Expression):
     """Logical table that it belongs to."""
     filter: bool | None = None
     """Labels a boolean expression as a filter. Drift is not detected."""
+    sample_values: Annotated[list[_SampleValue], Field(min_length=1, max_length=100)] | None = None
+    """Typical values, as strings. Cortex Analyst uses them to write filters."""
 
     def clauses(self) -> Iterator[Sql]:
         yield sql.identifier(self.table, self.name)
         if self.filter:
             yield sql.keywords("LABELS = (FILTER)")
         yield from self._body()
+        if self.sample_values:
+            yield parenthesized("SAMPLE_VALUES", map(sql.literal, self.sample_values))
+
+    @classmethod
+    def read(cls, name: str, shown: Properties) -> dict[str, Any]:
+        return super().read(name, shown) | {"sampleValues": list(map(str, _array(shown, "SAMPLE_VALUES")))}
 
 
 class Fact(_RowExpression):
@@ -319,6 +328,8 @@ class Dimension(_RowExpression):
     )
     object_kinds = ("DIMENSION",)
 
+    is_enum: bool | None = None
+    """Declares that sampleValues has all possible values."""
     search_service_name: Annotated[str, Names("CORTEX SEARCH SERVICE", "use", split_exact)] | None = name_in_schema()
     """Cortex Search service that finds the values, as DATABASE.SCHEMA.NAME."""
     search_service_ref: Reference | None = ref("CortexSearchService", resolves_to="search_service_name", qualified=True)
@@ -328,6 +339,8 @@ class Dimension(_RowExpression):
 
     def clauses(self) -> Iterator[Sql]:
         yield from super().clauses()
+        if self.is_enum:
+            yield sql.keywords("IS_ENUM")
         if self.search_service_name:
             service = sql.identifier(*split_in_schema(self.search_service_name))
             yield sql.sql("WITH CORTEX SEARCH SERVICE {service}", service=service)
@@ -337,6 +350,7 @@ class Dimension(_RowExpression):
     @classmethod
     def read(cls, name: str, shown: Properties) -> dict[str, Any]:
         return super().read(name, shown) | {
+            "isEnum": shown.get("IS_ENUM", "").lower() == "true",
             "searchServiceName": _object_name(shown, "CORTEX_SEARCH_SERVICE"),
             "searchColumn": shown.get("CORTEX_SEARCH_SERVICE_COLUMN_NAME"),
         }

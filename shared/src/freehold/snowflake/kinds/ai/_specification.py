@@ -78,6 +78,18 @@ def _comparable(value: object) -> object:
     return value if isinstance(value, str) else orjson.dumps(value).decode()
 
 
+def _leaves(value: object, path: str) -> Iterator[tuple[str, object]]:
+    """Yield each scalar of a document with its path, such as `tools[0].tool_spec.name`."""
+    if isinstance(value, dict) and value:
+        for key, item in value.items():
+            yield from _leaves(item, f"{path}.{key}" if path else key)
+    elif isinstance(value, list) and value:
+        for index, item in enumerate(value):
+            yield from _leaves(item, f"{path}[{index}]")
+    elif path:
+        yield path, value
+
+
 def literal(text: str) -> Sql:
     """Return a valid specification as a string literal."""
     return sql.source_literal(to_json(text))
@@ -96,6 +108,11 @@ class _SpecificationCodec(Codec):
 
     def spec_value(self, observed: CanonicalSql, /) -> object:
         return yaml.safe_dump(orjson.loads(observed.written), sort_keys=False, allow_unicode=True)
+
+    def differing_parts(self, old: Any, new: Any, /) -> tuple[object, object]:
+        before, after = (dict(_leaves(orjson.loads(str(self.canonical(str(value)))), "")) for value in (old, new))
+        paths = [path for path in before | after if before.get(path) != after.get(path)]
+        return {path: before.get(path) for path in paths}, {path: after.get(path) for path in paths}
 
     def _from_json(self, text: str) -> CanonicalSql:
         document = {key: each for key, each in orjson.loads(text).items() if each != self._defaults.get(key)}

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any, Unpack
 
@@ -21,6 +22,7 @@ from freehold.api.risks import COST
 from freehold.api.text import Text
 from freehold.base import sql
 from freehold.base.identifiers import duplicate_names, join_exact, split_exact
+from freehold.base.text import format_names
 from freehold.snowflake.kinds.ai._semantic_items import (
     MAX_TEXT_LENGTH,
     PROPERTY_NAMES,
@@ -39,7 +41,7 @@ from freehold.snowflake.model.codecs import Comment, ParsedCodec
 from freehold.snowflake.model.fields import Options, clause, comment, diffed, prop
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import DESCRIBE_QUERY, UNKNOWN, Observation, describe_property
-from freehold.snowflake.model.property import Change, ItemDiff
+from freehold.snowflake.model.property import Change, DiffFunction, ItemDiff
 from freehold.snowflake.model.spec import IN_SCHEMA_RULES, InSchemaSpec, MovableInSchemaSpec
 from freehold.snowflake.sql import lexer
 from freehold.snowflake.sql.securables import Scope
@@ -47,8 +49,14 @@ from freehold.snowflake.sql.securables import Scope
 _Values = dict[str, Any]
 """The fields of an item that are set, by manifest name."""
 
-_UNREPORTED = ("filter", "using", "nonAdditiveBy")
-"""Fields of items for which no property of DESCRIBE is documented. They are sent when they change."""
+_UNREPORTED = ("filter", "using", "nonAdditiveBy", "sampleValues", "isEnum")
+"""Fields of items that DESCRIBE may omit. They are then sent when they change."""
+
+
+class _Undeclared(tuple[str, ...]):
+    """The names of items that the spec has never had."""
+
+    __slots__ = ()
 
 
 # --- Comparison ---
@@ -64,13 +72,13 @@ def _sql_tokens(text: str) -> tuple[str, ...]:
 _COMPARED_AS: Mapping[str, Callable[[Any], object]] = {
     **dict.fromkeys(("expression", "definition", "query"), _sql_tokens),
     **dict.fromkeys(("tableName", "searchServiceName"), split_exact),
-    "synonyms": frozenset,
+    **dict.fromkeys(("synonyms", "sampleValues"), frozenset),
     "uniqueKeys": lambda keys: {tuple(each["columns"]) for each in keys},
 }
 
 
 def _is_same(field: str, desired: object, observed: object) -> bool:
-    if desired == observed or field in _UNREPORTED or field.endswith("Ref"):
+    if desired == observed or field.endswith("Ref"):
         return True
     if desired is None or observed is None or field not in _COMPARED_AS:
         return False
@@ -106,6 +114,27 @@ class _ItemsCodec(ParsedCodec):
                 yield field, values
 
 
+class _VerifiedQueriesCodec(_ItemsCodec):
+    def parts(self, value: Any, /) -> Iterable[tuple[str, Any]]:
+        return ((key, "") for key in self.canonical(value))
+
+
+def _diff_verified_queries(
+    spec: SemanticViewSpec, observed: Mapping[str, _Values], tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    """Mark the removal of queries that were never declared. Analysts add them in Snowsight, and keep no copy."""
+    undeclared = [key for key in observed if f"aiVerifiedQueries.{key}" not in tracked]
+    for difference in _diff("ai_verified_queries", spec, observed, tracked):
+        lost = _Undeclared(key for key in undeclared if difference.path in ("", f"[{key}]"))
+        yield replace(difference, observed=lost) if lost and difference.desired is None else difference
+
+
+def _verified_queries_cost(observed: object, _desired: object) -> str | None:
+    if isinstance(observed, _Undeclared):
+        return f"verified queries that were added outside Freehold are lost ({format_names(observed)})"
+    return None
+
+
 def _observe(model: type[Item], observation: Observation) -> object:
     if not (rows := DESCRIBE.rows(observation)):
         return UNKNOWN
@@ -137,12 +166,20 @@ def _diff(
         yield difference(f"[{key}]", None, observed[key], message="is not in the spec")
     for key in sorted(desired.keys() - observed.keys()):
         yield difference(f"[{key}]", desired[key], None, message="is missing")
+    unreported = [field for field in _UNREPORTED if all(field not in item for item in observed.values())]
     for key in sorted(desired.keys() & observed.keys()):
         new, old = desired[key], observed[key]
         for field in new | old:
-            if not _is_same(field, new.get(field), old.get(field)):
+            if field not in unreported and not _is_same(field, new.get(field), old.get(field)):
                 yield difference(f"[{key}].{field}", new.get(field), old.get(field))
-    for field in _UNREPORTED:
+    yield from _diff_unreported(name, unreported, desired, tracked)
+
+
+def _diff_unreported(
+    name: str, fields: Iterable[str], desired: Mapping[str, _Values], tracked: Collection[str]
+) -> Iterator[ItemDiff]:
+    difference = partial(ItemDiff, change=Change.CREATE_OR_ALTER, causes=(name,))
+    for field in fields:
         keys = tuple(key for key, each in desired.items() if field in each)
         if keys or f"{name}.{field}" in tracked:
             yield difference(f".{field}", keys, UNKNOWN, message="has changed in the spec", on_change=True)
@@ -151,7 +188,7 @@ def _diff(
 # --- The kind ---
 
 
-def _items(attribute: str, model: type[Item], **options: Unpack[Options]) -> Any:
+def _items(attribute: str, model: type[Item], diff: DiffFunction | None = None, /, **options: Unpack[Options]) -> Any:
     """Declare a list of items. Its keyword is the attribute in uppercase."""
     declared: Options = {
         "clause": lambda items: parenthesized(attribute.upper(), (sql.join(each.clauses()) for each in items)),
@@ -162,7 +199,7 @@ def _items(attribute: str, model: type[Item], **options: Unpack[Options]) -> Any
         "details": (DESCRIBE_QUERY,),
         "min_length": 1,
     }
-    return diffed(partial(_diff, attribute), **(declared | options))
+    return diffed(diff or partial(_diff, attribute), **(declared | options))
 
 
 def _instructions(keyword: str) -> Any:
@@ -202,8 +239,17 @@ class SemanticViewSpec(MovableInSchemaSpec, InSchemaSpec):
     """Instructions for Cortex Analyst about writing queries."""
     ai_question_categorization: Text | None = _instructions("AI_QUESTION_CATEGORIZATION")
     """Instructions for Cortex Analyst about classifying questions."""
-    ai_verified_queries: list[VerifiedQuery] | None = _items("ai_verified_queries", VerifiedQuery, max_length=500)
-    """Questions with queries that are known to answer them."""
+    ai_verified_queries: list[VerifiedQuery] | None = _items(
+        "ai_verified_queries",
+        VerifiedQuery,
+        _diff_verified_queries,
+        codec=_VerifiedQueriesCodec(),
+        cost=_verified_queries_cost,
+        max_length=500,
+    )
+    """Questions with queries that are known to answer them. One that was added outside Freehold is removed only with a
+    confirmation.
+    """
 
 
 def _validate(spec: SemanticViewSpec) -> Iterator[str]:

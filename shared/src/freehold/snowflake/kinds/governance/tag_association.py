@@ -13,6 +13,7 @@ from freehold.api.text import Names, Text
 from freehold.base import sql
 from freehold.base.identifiers import (
     InvalidName,
+    is_email_address,
     qualified_as_needed,
     split_exact,
     split_exact_signature,
@@ -76,6 +77,11 @@ def _named_type(spec: TagAssociationSpec) -> str:
     return "TABLE" if spec.object_type == "COLUMN" else spec.object_type
 
 
+def _split_name(text: str) -> tuple[str, ...]:
+    """Split objectName. An email address is the name of one user, although it has dots."""
+    return (text,) if is_email_address(text) else split_exact_signature(text)
+
+
 class TagAssociationSpec(SnowflakeSpec):
     """Sets the value of a tag on one object or column. Freehold's session needs a warehouse to observe the value."""
 
@@ -92,7 +98,7 @@ class TagAssociationSpec(SnowflakeSpec):
     and needs no name. All objects inherit an account's tag, so allowedObjects must then allow attachTo on every
     database.
     """
-    object_name: Annotated[str, Names(_named_type, "attachTo", split_exact_signature)] | None = identifying(
+    object_name: Annotated[str, Names(_named_type, "attachTo", _split_name)] | None = identifying(
         min_length=1, max_length=4096
     )
     """Fully qualified name of the object, such as WH, DB.SCHEMA or DB.SCHEMA.TABLE. For a function or procedure, add
@@ -132,6 +138,8 @@ def _parse_holder(spec: TagAssociationSpec) -> BindingPart:
         return bindings.ACCOUNT
     if spec.object_name is None:
         raise InvalidName(field_error("spec.objectName", f"required for objectType {spec.object_type}"))
+    if is_email_address(spec.object_name) and spec.object_type != "USER":
+        raise InvalidName(field_error("spec.objectName", f"{spec.object_name!r} has an @; double-quote that part"))
     if spec.object_type == "COLUMN":
         return bindings.column(
             bindings.object_part("TABLE", *split_in_schema(spec.object_name)), spec.column_name or ""
@@ -143,7 +151,7 @@ def _parse_holder(spec: TagAssociationSpec) -> BindingPart:
     count = _NAME_PART_COUNTS.get(spec.object_type, 3)
     if count == 3:
         return parse_object_name(spec.object_type, spec.object_name)
-    parts = split_exact(spec.object_name)
+    parts = (spec.object_name,) if is_email_address(spec.object_name) else split_exact(spec.object_name)
     if len(parts) != count:
         form = ("NAME", "DATABASE.NAME")[count - 1]
         raise InvalidName(

@@ -15,7 +15,7 @@ from pydantic import ConfigDict
 from freehold.api.text import SqlText, Text
 from freehold.base import sql
 from freehold.snowflake.kinds.tables import column_diff, table_columns
-from freehold.snowflake.kinds.tables.table_columns import ObservedColumn, TableColumn
+from freehold.snowflake.kinds.tables.table_columns import ExpressionCodec, ObservedColumn, TableColumn
 from freehold.snowflake.model.fields import attribute, checked
 from freehold.snowflake.model.observation import UNKNOWN, Observation
 from freehold.snowflake.model.property import AlterAction, Change, ItemDiff, tracked_item_name
@@ -71,7 +71,9 @@ class IcebergColumn(TableColumn):
     decimal can be widened later, and an OBJECT can get more keys. Snowflake reports FLOAT and DOUBLE alike, so a change
     between them has no effect.
     """
-    default: SqlText | None = attribute(check=lexer.check_expression, min_length=1, max_length=65_536)
+    default: SqlText | None = attribute(
+        codec=ExpressionCodec(), check=lexer.check_expression, min_length=1, max_length=65_536
+    )
     """Default value for new rows. Requires icebergVersion 3."""
 
     # Iceberg has none of these. ClassVar removes them from the model.
@@ -128,8 +130,12 @@ def diff(spec: Any, observed: Sequence[ObservedColumn], tracked: Collection[str]
     by_default_path = {tracked_item_name("", each.name, "default"): each for each in columns}
     for each in column_diff.diff_columns(spec, observed, tracked) if columns else ():
         column = by_default_path.get(each.path)
-        if column is None or (each.change is Change.REPORT_ONLY and each.observed is not None):
+        if column is None:
             yield each
+            continue
+        if each.change is Change.REPORT_ONLY and each.observed is not None:
+            # Another client can change the default here, so it need not be the one of the creation.
+            yield replace(each, may_be_compiled=False)
             continue
         change = (
             sql.sql("SET WRITE DEFAULT {value}", value=lexer.delimited(column.default))

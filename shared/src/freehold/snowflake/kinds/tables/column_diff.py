@@ -40,7 +40,7 @@ from freehold.snowflake.model.property import (
     Target,
     tracked_item_name,
 )
-from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql import datatypes, expressions, lexer
 
 ALTER = "ALTER"
 
@@ -429,16 +429,27 @@ def _diff_default(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
     if pair.column.sequence is not None and table_columns.is_sequence_default(observed):
         yield pair.alter_diff("sequence", desired, observed, sql.keywords(f"SET DEFAULT {desired}"))
         return
-    certain = equal is False or not pair.observed.printed
+    certain = equal is False or not pair.observed.printed or _is_default_edited(pair, desired)
+    if not certain and expressions.outline(desired).is_shown_as(expressions.outline(observed or "")):
+        return
     remedy = (
         "Snowflake cannot add a default to an existing column; remove it from the spec, or add a new column with the "
         "default"
         if observed is None
         else "a column default cannot be changed; if the values are equivalent, use Snowflake's spelling"
     )
-    yield pair.unalterable_diff(
-        "default", desired, observed, Change.RECREATE if certain else Change.REPORT_ONLY, remedy
-    )
+    change = Change.RECREATE if certain else Change.REPORT_ONLY
+    difference = pair.unalterable_diff("default", desired, observed, change, remedy)
+    # No statement gives a column a computed default after the creation of its table.
+    yield replace(difference, may_be_compiled=not certain and table_columns.is_computed_default(observed or ""))
+
+
+def _is_default_edited(pair: ColumnPair[TableColumn], desired: str) -> bool:
+    """Return True if the spec had another default when it was last applied."""
+    parts = applied_parts(pair.tracked)
+    names = filter(None, (pair.column.name, pair.column.previous_name))
+    applied = {part for name in names for part in parts[tracked_item_name("columns", name, "default")]}
+    return bool(applied - {table_columns.expression_hash(desired)})
 
 
 def _diff_identity(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
@@ -457,14 +468,18 @@ def _diff_expression(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
         observed is not None and lexer.canonical_tokens(desired) == lexer.canonical_tokens(observed)
     ):
         return
-    uncertain = (observed is not None and pair.observed.printed) or "expression" in pair.observed.unreported
-    yield pair.unalterable_diff(
+    shown = observed if pair.observed.printed else None
+    if shown is not None and expressions.outline(desired).is_shown_as(expressions.outline(shown)):
+        return
+    uncertain = shown is not None or "expression" in pair.observed.unreported
+    difference = pair.unalterable_diff(
         "expression",
         desired,
         observed,
         Change.REPORT_ONLY if uncertain else Change.RECREATE,
         "a column expression cannot be changed; if the values are equivalent, use Snowflake's spelling",
     )
+    yield replace(difference, may_be_compiled=shown is not None and expressions.may_expand_to(desired, shown))
 
 
 def _diff_collation(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:

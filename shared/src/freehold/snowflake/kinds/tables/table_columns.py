@@ -1,6 +1,6 @@
 """Table columns: spec model, DESCRIBE parsing, CREATE definitions and comparison of defaults.
 
-Snowflake rewrites default expressions and prints sequence names unquoted. Two defaults are known to differ only if both
+Snowflake shows default expressions compiled, and sequence names unquoted. Two defaults are known to differ only if both
 are literals or sequences.
 """
 
@@ -39,7 +39,7 @@ from freehold.snowflake.model.codecs import Codec, ParsedCodec
 from freehold.snowflake.model.fields import attribute, checked, ref
 from freehold.snowflake.model.observation import PARSE_ERRORS, UNKNOWN, Observation, RequiredCells, Row, Unknown
 from freehold.snowflake.model.property import KEEP, Change, Target
-from freehold.snowflake.sql import datatypes, lexer
+from freehold.snowflake.sql import datatypes, expressions, lexer
 from freehold.snowflake.sql.datatypes import DataType, InvalidDataType
 from freehold.snowflake.sql.securables import Scope
 
@@ -166,7 +166,9 @@ class TableColumn(ColumnWithPolicies):
     """Data type, in any spelling that Snowflake accepts. It can be widened later to a greater length or precision."""
     nullable: bool | None = attribute()
     """Allows NULL values. Defaults to true, except for primary key columns."""
-    default: SqlText | None = attribute(recreate_when=_is_set, check=lexer.check_expression, max_length=65_536)
+    default: SqlText | None = attribute(
+        codec=ExpressionCodec(), recreate_when=_is_set, check=lexer.check_expression, max_length=65_536
+    )
     """Default expression for new rows. Can only be set when the column is created. Removing it drops the default, which
     Snowflake rejects for a column that was added to an existing table together with its default.
     """
@@ -426,7 +428,7 @@ def defaults_equal(desired: str, observed: str | None) -> bool | None:
     observed = lexer.without_parentheses(observed)
     if is_sequence_default(desired) and is_sequence_default(observed):
         return _same_sequence(desired, observed)
-    if _normalize_default(desired) == _normalize_default(observed):
+    if expressions.outline(desired) == expressions.outline(observed):
         return True
     left, right = _parse_literal(desired.strip()), _parse_literal(observed.strip())
     return left == right if left is not None and type(left) is type(right) else None
@@ -446,9 +448,10 @@ def _same_sequence(desired: str, observed: str) -> bool:
     return ("." + observed.replace('"', "")).endswith("." + desired_name.replace('"', ""))
 
 
-def _normalize_default(text: str) -> str:
-    """Normalize an expression so that CURRENT_TIMESTAMP and CURRENT_TIMESTAMP() are equal."""
-    return " ".join(lexer.canonical_tokens(text)).replace(" ( )", "")
+def is_computed_default(default: str) -> bool:
+    """Return whether a default is neither a literal, a sequence nor an identity."""
+    is_counter = is_sequence_default(default) or parse_identity(default) is not None
+    return not is_counter and _parse_literal(lexer.without_parentheses(default).strip()) is None
 
 
 def _parse_literal(text: str) -> object:

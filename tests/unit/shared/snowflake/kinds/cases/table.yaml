@@ -165,7 +165,7 @@ cases:
   show: {}
   details: {columns: [{name: A, type: 'NUMBER(38,0)', 'null?': Y, default: '2'}, {name: B, type: VARCHAR(16777216), 'null?': Y, default: null}, {name: C, type: DATE, 'null?': Y, default: 'CAST(CURRENT_TIMESTAMP() AS DATE)'}, {name: D, type: 'NUMBER(38,0)', 'null?': Y, default: 'CAST(3 AS NUMBER(38,0))'}, {name: E, type: 'NUMBER(4,2)', 'null?': Y, default: '1.00'}]}
   update: []
-  skipped_diffs: {'columns[A].default': RECREATE, 'columns[B].default': RECREATE, 'columns[C].default': REPORT_ONLY, 'columns[D].default': REPORT_ONLY}
+  skipped_diffs: {'columns[A].default': RECREATE, 'columns[B].default': RECREATE, 'columns[C].default': REPORT_ONLY}
 - case: default sequence is replaced
   spec: {databaseName: DB, schemaName: SC, name: T, columns: [{name: A, type: INT, sequence: DB.SC.NEW}]}
   tracked: [columns]

@@ -246,3 +246,48 @@ def test_key_of_a_json_column_is_a_property() -> None:
 )
 def test_object_of_another_subtype_is_not_adopted(kind: str, row: dict[str, str]) -> None:
     assert KINDS[kind].adoption.check(Observation(row))
+
+
+SEMANTIC_VIEW = "SEMANTIC VIEW D.PUBLIC.X TABLES (T AS D.PUBLIC.T) DIMENSIONS (T.N AS A SAMPLE_VALUES ('1') IS_ENUM)"
+TABLES = [{"name": "T", "tableName": "D.PUBLIC.T"}]
+DIMENSION = {"table": "T", "name": "N", "expression": "A", "sampleValues": ["1"], "isEnum": True}
+OURS = {"name": "OURS", "question": "q", "query": "SELECT 1"}
+QUERIES = "AI_VERIFIED_QUERIES (OURS AS (QUESTION 'q' SQL 'SELECT 1'), THEIRS AS (QUESTION 'r' SQL 'SELECT 2'))"
+
+
+@pytest.mark.parametrize("is_described", [True, False])
+async def test_sample_values_can_be_declared_and_edited(estate: Estate, *, is_described: bool) -> None:
+    hidden = () if is_described else ("SAMPLE_VALUES", "IS_ENUM")
+    estate.rewrite_rows = lambda _text, rows: [row for row in rows if row.get("property") not in hidden]
+    key = estate.apply("SemanticView", "x", {**X, "tables": TABLES, "dimensions": [DIMENSION]})
+    (statement,) = await estate.reconcile(key)
+    assert "SAMPLE_VALUES ('1') IS_ENUM" in statement
+    (statement,) = await estate.reconcile(estate.edit(key, dimensions=[{**DIMENSION, "sampleValues": ["1", "2"]}]))
+    assert "SAMPLE_VALUES ('1', '2') IS_ENUM" in statement
+    assert not unknown(estate, key)
+
+
+@pytest.mark.parametrize(
+    ("declared", "named"),
+    [({"aiVerifiedQueries": [OURS]}, "are lost (THEIRS)"), ({}, "a recreation loses the current aiVerifiedQueries")],
+)
+async def test_confirmation_names_the_verified_queries_of_an_analyst(
+    estate: Estate, declared: dict[str, Any], named: str
+) -> None:
+    key = estate.apply("SemanticView", "x", {**X, "tables": TABLES, "dimensions": [DIMENSION], **declared})
+    await estate.reconcile(key)
+    estate.sql(f"CREATE OR ALTER {SEMANTIC_VIEW} {QUERIES}", "R")
+    assert await estate.reconcile(estate.edit(key, dimensions=[{**DIMENSION, "comment": "c"}])) == []
+    assert named in estate.sync_error(key)
+    assert await estate.reconcile(estate.confirm(key))
+    assert estate.sync_error(key) == ""
+
+
+async def test_declared_verified_query_is_removed_without_a_confirmation(estate: Estate) -> None:
+    queries = [OURS, {**OURS, "name": "OTHER"}]
+    key = estate.apply(
+        "SemanticView", "x", {**X, "tables": TABLES, "dimensions": [DIMENSION], "aiVerifiedQueries": queries}
+    )
+    await estate.reconcile(key)
+    (statement,) = await estate.reconcile(estate.edit(key, aiVerifiedQueries=[OURS]))
+    assert "OTHER" not in statement

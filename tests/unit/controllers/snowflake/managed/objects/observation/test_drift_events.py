@@ -55,3 +55,29 @@ async def test_dropped_default_is_not_explained_by_its_spelling() -> None:
     reason, note = await event_after("Table", spec, "ALTER TABLE D.PUBLIC.X ALTER COLUMN A DROP DEFAULT")
     assert reason == "DriftDetected"
     assert note.endswith("remove it from the spec, or add a new column with the default")
+
+
+async def test_drift_of_an_agent_names_the_entries_that_differ() -> None:
+    spec = {"specification": "instructions: {response: Be brief., system: Be kind.}"}
+    changed = '{"instructions": {"response": "Be long.", "system": "Be kind."}}'
+    _, note = await event_after(
+        "CortexAgent", spec, f"ALTER AGENT D.PUBLIC.X MODIFY LIVE VERSION SET SPECIFICATION = '{changed}'"
+    )
+    assert '{"instructions.response":"Be long."}' in note
+    assert '{"instructions.response":"Be brief."}' in note
+
+
+async def test_drift_of_a_long_text_shows_the_part_that_differs() -> None:
+    start = "SELECT " + "".join(f"{number} AS C{number}, " for number in range(300))
+    spec = {"statement": f"{start}'declared' AS Z"}
+    _, note = await event_after("View", spec, f"CREATE OR ALTER VIEW D.PUBLIC.X AS {start}'changed' AS Z")
+    assert "C299, 'changed' AS Z" in note
+    assert "C299, 'declared' AS Z" in note
+
+
+async def test_drift_of_a_masked_field_shows_no_value() -> None:
+    _, note = await event_after(
+        "Task", {"sqlStatement": "SELECT 'one'"}, "ALTER TASK D.PUBLIC.X MODIFY AS SELECT 'two'"
+    )
+    assert "sqlStatement" in note
+    assert not any(text in note for text in ("one", "two", "***"))

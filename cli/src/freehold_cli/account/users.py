@@ -1,0 +1,19 @@
+"""The lookup of a user by an email address on the command line."""
+
+from __future__ import annotations
+
+from freehold.base import sql
+from freehold.base.identifiers import is_email_address
+from freehold_cli.account.reader import AccountReader
+
+
+async def find_user_name(reader: AccountReader, name: str) -> str:
+    """Return the exact name of the only user who has an email address in another case. Otherwise return `name`.
+
+    Some identity providers create KIM@EXAMPLE.COM and others Kim@example.com, while people type kim@example.com.
+    """
+    if not is_email_address(name):
+        return name
+    rows = await reader.query(sql.sql("SHOW USERS LIKE {name}", name=sql.like(name)))
+    names = [str(row["name"]) for row in rows if str(row["name"]).upper() == name.upper()]
+    return names[0] if len(names) == 1 else name

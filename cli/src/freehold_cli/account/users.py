@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from freehold.base import sql
 from freehold.base.identifiers import is_email_address
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold_cli.account.reader import AccountReader
 
 
@@ -14,6 +15,9 @@ async def find_user_name(reader: AccountReader, name: str) -> str:
     """
     if not is_email_address(name):
         return name
-    rows = await reader.query(sql.sql("SHOW USERS LIKE {name}", name=sql.like(name)))
+    try:
+        rows = await reader.query(sql.sql("SHOW USERS LIKE {name}", name=sql.like(name)))
+    except SnowflakeError:
+        return name  # The command's own reads report a failure that lasts.
     names = [str(row["name"]) for row in rows if str(row["name"]).upper() == name.upper()]
     return names[0] if len(names) == 1 else name

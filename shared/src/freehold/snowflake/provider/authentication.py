@@ -75,7 +75,7 @@ class Proxy(Model):
     credentials_ref: SecretKeyReference | None = None
     """Secret key that holds the proxy credentials, in the form USER:PASSWORD."""
     no_proxy: Annotated[Text, StringConstraints(min_length=1, max_length=4096)] | None = None
-    """Comma-separated list of hosts and domains that bypass the proxy."""
+    """Comma-separated list of hosts, domains and CIDR ranges that bypass the proxy."""
 
 
 _SECRET_PATHS = (("credentials", "secretRef"), ("oauth", "clientSecretRef"), ("proxy", "credentialsRef"))

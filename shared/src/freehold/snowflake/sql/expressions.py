@@ -59,7 +59,7 @@ def reads_only_its_row(text: str) -> bool:
 _EXPANSIONS = {
     "GETDATE": ("CURRENT_TIMESTAMP",),
     "SYSTIMESTAMP": ("CURRENT_TIMESTAMP",),
-    "SYSDATE": canonical_tokens("CONVERT_TIMEZONE('UTC', CURRENT_TIMESTAMP::TIMESTAMP_TZ)::TIMESTAMP_NTZ"),
+    "SYSDATE": canonical_tokens("CONVERT_TIMEZONE('UTC', CURRENT_TIMESTAMP::TIMESTAMP_TZ)::TIMESTAMP_NTZ(9)"),
 }
 """The functions that DESCRIBE TABLE is known to show as others."""
 

@@ -320,7 +320,8 @@ async def test_timeout_of_a_show_is_named_and_neither_retried_nor_counted_for_th
 
 
 async def test_timeout_of_another_statement_counts_for_the_breaker() -> None:
-    harness = ExecutorHarness(outcomes=[timed_out() for _ in range(FAILURE_THRESHOLD)])
+    """The last timeout is that of the query that tests the account."""
+    harness = ExecutorHarness(outcomes=[timed_out() for _ in range(FAILURE_THRESHOLD + 1)])
     for _ in range(FAILURE_THRESHOLD):
         with pytest.raises(OutcomeUnknown):
             await harness.executor.write(SETTINGS, WRITE, TAG)

@@ -684,7 +684,8 @@ def _after_create(inputs: ReconcileInput, all_fields: frozenset[str]) -> Reconci
     need an ALTER.
     """
     unsent = diff.fields_not_in_create(inputs.kind, inputs.spec)
-    return replace(inputs, digests={}, changed=all_fields, edited=frozenset(), unsent=unsent)
+    tracked = {*inputs.tracked, *inputs.changed}
+    return replace(inputs, tracked=tracked, digests={}, changed=all_fields, edited=frozenset(), unsent=unsent)
 
 
 def _after_update(inputs: ReconcileInput, change: Update, applied: Iterable[str]) -> ReconcileInput:

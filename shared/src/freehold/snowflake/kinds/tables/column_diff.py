@@ -445,11 +445,11 @@ def _diff_default(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:
 
 
 def _is_default_edited(pair: ColumnPair[TableColumn], desired: str) -> bool:
-    """Return True if the spec had another default when it was last applied."""
+    """Return True if another default was applied, and this one has not been sent."""
     parts = applied_parts(pair.tracked)
     names = filter(None, (pair.column.name, pair.column.previous_name))
     applied = {part for name in names for part in parts[tracked_item_name("columns", name, "default")]}
-    return bool(applied - {table_columns.expression_hash(desired)})
+    return bool(applied) and table_columns.expression_hash(desired) not in applied
 
 
 def _diff_identity(pair: ColumnPair[TableColumn]) -> Iterator[ItemDiff]:

@@ -10,6 +10,8 @@ from freehold.kube.objects import Key
 from freehold.snowflake.sql.expressions import may_expand_to, outline
 from tests.harness.fakes.estate import Estate
 
+pytestmark = pytest.mark.slow
+
 X = {"databaseName": "D", "schemaName": "PUBLIC", "name": "X"}
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 TOMORROW = "DATEADD(day, 1, CURRENT_DATE())"

@@ -66,4 +66,6 @@ def company_account() -> SeedAccount:
         users[name] = SeedUser(days_since_login=0, default_role=role)
         statements.append(f"ALTER USER {name} SET TYPE = SERVICE COMMENT = '{purpose}'")
         statements.append(f"GRANT ROLE {role} TO USER {name}")
-    return SeedAccount(organization="ACME", name="PROD", locator="FH00004", users=users, statements=statements)
+    return SeedAccount(
+        organization="ACME", name="PROD", locator="FH00004", used=True, users=users, statements=statements
+    )

@@ -10,6 +10,7 @@ from typing import Any
 from freehold_devstack.snowflake.engine.seed import Edition, SeedAccount
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.estate import Estate
+from tests.harness.fakes.grants.granted_account import granted_account
 
 EDITIONS: tuple[Edition, ...] = ("STANDARD", "ENTERPRISE")
 
@@ -32,3 +33,8 @@ def used_account(*statements: str, edition: Edition = "ENTERPRISE", ci_job: bool
     estate = Estate([*_LOGIN, *statements], SeedAccount(used=True, edition=edition, ci_job=ci_job, **seed))
     estate.warehouse = _WAREHOUSE
     return estate
+
+
+def granted_used_account(*statements: str, **seed: Any) -> Estate:
+    """Return `granted_account` on top of the used account. The CI job is stopped, so that two reads are equal."""
+    return granted_account(*statements, used=True, **seed)

@@ -8,14 +8,15 @@ from typing import Any
 
 import pytest
 
-from tests.harness.fakes.grants.granted_account import granted_account, run_cli
+from tests.harness.fakes.grants.granted_account import run_cli
+from tests.harness.fakes.grants.used_account import granted_used_account
 from tests.harness.importing.terraform import run_import
 from tests.unit.cli.importing.permifrost.test_permifrost import run
 
 
 @pytest.mark.parametrize("user", ["USER$JANE", '"\x9b2J\u202e\U000e0001é"'])
 def test_reader_has_its_exact_name_and_no_control_character_is_printed(user: str) -> None:
-    estate = granted_account(f"CREATE USER {user}", f"GRANT ROLE READER TO USER {user}")
+    estate = granted_used_account(f"CREATE USER {user}", f"GRANT ROLE READER TO USER {user}")
     printed = run_cli(estate, "access", "table", "D.S.T1", "-o", "json").stdout
     assert user in [each["name"] for each in json.loads(printed)["readers"]]
     assert printed.replace("\n", "").isprintable()

@@ -25,6 +25,7 @@ from freehold_cli.report import library
 from freehold_cli.report.output_file import write_private
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import granted_account, run_cli
+from tests.harness.fakes.grants.used_account import granted_used_account
 
 EARLIER = {DEFAULT_REPORT.name: "the earlier report"}
 
@@ -54,11 +55,11 @@ def report_without_login(*arguments: str) -> str:
 
 @cache
 def snapshot() -> str:
-    return report(granted_account(), "-o", "json").stdout
+    return report(granted_used_account(), "-o", "json").stdout
 
 
 def test_page_replaces_the_file_and_only_its_owner_can_read_it() -> None:
-    result = report(granted_account())
+    result = report(granted_used_account())
     assert result.exit_code == 0
     assert result.stdout.endswith("Wrote freehold-report.html.\n")
     assert ["<html" in each for each in files().values()] == [True]
@@ -74,7 +75,7 @@ def test_only_a_page_without_graphs_has_a_warning_with_the_remedy(
     monkeypatch.setattr(library, "LIBRARY", Path("dagre.js"))
     if has_library:
         Path("dagre.js").write_text("var dagre = {};")
-    result = report(granted_account(), "-o", output)
+    result = report(granted_used_account(), "-o", output)
     assert result.exit_code == 0
     assert result.stderr.count(library.HOW_TO_GET_GRAPHS) == warnings
 
@@ -86,7 +87,7 @@ def test_refused_login_promises_no_retry_and_names_no_secret() -> None:
 @pytest.mark.slow
 def test_changes_are_in_the_terminal_and_in_the_json() -> None:
     Path("old.json").write_text(snapshot())
-    estate = granted_account('CREATE USER "[red]\x1b[2J"', 'GRANT ROLE READER TO USER "[red]\x1b[2J"')
+    estate = granted_used_account('CREATE USER "[red]\x1b[2J"', 'GRANT ROLE READER TO USER "[red]\x1b[2J"')
     result = report(estate, "--since", "old.json", "-o", "json", "--out", "new.json")
     assert '+ "[red]\\x1b[2J"   joins READER' in result.stdout
     assert "joins READER" in [each["message"] for each in json.loads(files()["new.json"])["changes"]["access"]]
@@ -95,7 +96,7 @@ def test_changes_are_in_the_terminal_and_in_the_json() -> None:
 
 def test_snapshot_of_another_account_is_refused_before_reading() -> None:
     Path("old.json").write_text(snapshot().replace('"accountKey":"R.A"', '"accountKey":"R.B"'))
-    result = report(estate := granted_account(), "--since", "old.json")
+    result = report(estate := granted_used_account(), "--since", "old.json")
     assert (result.exit_code, estate.queries) == (2, [])
     assert "use a snapshot of the same account" in result.stderr
 
@@ -141,7 +142,7 @@ def test_failed_write_changes_no_file(
     monkeypatch: pytest.MonkeyPatch, error: BaseException, code: int, message: str
 ) -> None:
     monkeypatch.setattr(os, "fsync", Mock(side_effect=error))
-    result = report(granted_account())
+    result = report(granted_used_account())
     assert (result.exit_code, files()) == (code, EARLIER)
     assert message in result.stderr
 
@@ -155,7 +156,7 @@ def test_interrupt_while_reading_changes_no_file(number: signal.Signals) -> None
             signal.raise_signal(number)
         return rows
 
-    estate = granted_account()
+    estate = granted_used_account()
     estate.rewrite_rows = interrupt
     # A process in the background ignores the signal.
     previous = signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -200,7 +201,9 @@ def test_symbolic_link_that_appears_later_is_not_followed() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ['""', '"S"'])
 def test_quotes_in_the_name_of_a_schema_are_kept(name: str) -> None:
-    estate = granted_account(f"CREATE SCHEMA D.{quote(name)}", f"CREATE TABLE D.{quote(name)}.T2 (N INT) COMMENT = 'x'")
+    estate = granted_used_account(
+        f"CREATE SCHEMA D.{quote(name)}", f"CREATE TABLE D.{quote(name)}.T2 (N INT) COMMENT = 'x'"
+    )
     objects = json.loads(report(estate, "-o", "json").stdout)["objects"]
     assert [each["parts"] for each in objects if each.get("comment") == "x"] == [["D", name, "T2"]]
 

@@ -33,6 +33,7 @@ from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.sql.errors import SqlError
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import account_reader, granted_account, run_cli
+from tests.harness.fakes.grants.used_account import granted_used_account
 
 NOW = datetime.fromtimestamp(1_800_000_100, UTC)
 """Shortly after the start of the emulator's clock."""
@@ -63,7 +64,7 @@ def readers(snapshot: Snapshot, *table: str) -> set[str]:
     return {each.name for each in snapshot.graph.allowed(select_on("TABLE", table))}
 
 
-def untidy_account() -> Estate:
+def untidy_account(*, used: bool = True) -> Estate:
     statements = """
     GRANT ROLE USERADMIN TO ROLE OPS; GRANT ROLE R TO USER JOE; GRANT USAGE, MONITOR ON WAREHOUSE W TO ROLE PUBLIC
     GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE READER; GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE OPS
@@ -78,7 +79,7 @@ def untidy_account() -> Estate:
     }
     roles = {"OPS": {}, "FORMER": {}, "SPARE": {"granted_to": ["SYSADMIN"]}}
     split = (each for line in statements.strip().splitlines() for each in line.split("; "))
-    return granted_account(*split, users=users, roles=roles)
+    return granted_account(*split, users=users, roles=roles, used=used)
 
 
 FINDINGS = {
@@ -102,19 +103,19 @@ FINDINGS = {
 
 
 def test_overview_has_each_finding() -> None:
-    snapshot = read(untidy_account())
+    snapshot = read(untidy_account(used=False))
     assert {each.key: rows(snapshot, each.key) for each in review(snapshot) if not each.caveat} == FINDINGS
 
 
 @pytest.mark.slow
 def test_user_without_a_login_is_unused_from_its_creation() -> None:
-    later = replace(read(granted_account()), taken_at=NOW + timedelta(days=100))
+    later = replace(read(granted_used_account()), taken_at=NOW + timedelta(days=100))
     assert "JANE|unused for 100 days|never|TEAM" in rows(later, "inactive-users")
 
 
 @pytest.mark.slow
 def test_duo_counts_as_mfa() -> None:
-    estate = granted_account(f"ALTER USER JOE SET PASSWORD = '{PASSWORD}'")
+    estate = granted_used_account(f"ALTER USER JOE SET PASSWORD = '{PASSWORD}'")
     estate.rewrite_rows = lambda _, listed: ({**each, "ext_authn_duo": "true"} for each in listed)
     assert rows(read(estate), "password-without-mfa") == []
 
@@ -156,7 +157,7 @@ def test_role_of_the_script_only_reads_and_lacks_only_the_privileges_of_users() 
 
 
 def test_hidden_rows_and_columns_are_not_known() -> None:
-    estate = untidy_account()
+    estate = untidy_account(used=False)
     estate.role = "READER"
     snapshot = read(estate)
     assert "Role READER lacks RESOLVE ALL" in snapshot.incomplete[0]
@@ -168,7 +169,7 @@ def test_hidden_rows_and_columns_are_not_known() -> None:
 
 @pytest.mark.slow
 def test_only_show_is_sent_and_tables_add_no_statements() -> None:
-    small, large = granted_account(), granted_account("CREATE SCHEMA D.S2", "CREATE TABLE D.S2.T (N INT)")
+    small, large = granted_used_account(), granted_used_account("CREATE SCHEMA D.S2", "CREATE TABLE D.S2.T (N INT)")
     for estate in (small, large):
         estate.before_write = pytest.fail
         read(estate)
@@ -227,7 +228,7 @@ def test_applications_personal_databases_and_long_listings_leave_the_report_comp
             return (*listed, *added)
         return listed
 
-    estate = granted_account()
+    estate = granted_used_account()
     before = read(estate)
     estate.rewrite_rows = extend
     snapshot = load_snapshot(dump_snapshot(read(estate)))
@@ -244,7 +245,7 @@ def test_listing_that_is_rejected_as_too_long_is_read_by_object() -> None:
             raise SnowflakeError("The result set size exceeded the max number of rows", number=90153, sqlstate="22000")
         return listed
 
-    estate = granted_account()
+    estate = granted_used_account()
     complete = read(estate)
     estate.rewrite_rows = reject
     snapshot = read(estate)
@@ -268,7 +269,7 @@ def test_json_keeps_everything_and_has_no_password_or_control_character() -> Non
 
 @pytest.mark.slow
 def test_cluster_adds_resources_and_drift() -> None:
-    estate = granted_account("GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE R")
+    estate = granted_used_account("GRANT CREATE WAREHOUSE ON ACCOUNT TO ROLE R")
     policies = {"adoptionPolicy": "adopt"}
     estate.apply(
         "AccountRoleAssignment", "jane", {"roleName": "TEAM", "toUser": "JANE", "managementPolicies": policies}
@@ -299,7 +300,7 @@ def test_unreadable_cluster_is_not_an_empty_one(
     monkeypatch: pytest.MonkeyPatch, target: object, name: str, result: dict[str, Any]
 ) -> None:
     monkeypatch.setattr(target, name, AsyncMock(**result))
-    snapshot = read(granted_account(), has_cluster=True)
+    snapshot = read(granted_used_account(), has_cluster=True)
     assert {each.key for each in review(snapshot)} == FINDINGS.keys()
     assert "no access" in snapshot.limits[0]
 
@@ -324,7 +325,7 @@ def test_unreadable_cluster_is_not_an_empty_one(
     ],
 )
 def test_changes_are_in_the_terms_of_a_plan(statement: str, line: str) -> None:
-    estate = granted_account()
+    estate = granted_used_account()
     before = read(estate)
     estate.sql(statement)
     changes = compare(before, read(estate))
@@ -336,7 +337,7 @@ def test_changes_are_in_the_terms_of_a_plan(statement: str, line: str) -> None:
 
 @pytest.mark.slow
 def test_comparison_warns_of_each_incomplete_snapshot() -> None:
-    complete = read(granted_account())
+    complete = read(granted_used_account())
     partial = replace(complete, incomplete=("A listing was cut.",))
     assert [each.split()[-1] for each in compare(partial, complete).warnings] == ["gained."]
     assert [each.split()[-1] for each in compare(complete, partial).warnings] == ["lost."]

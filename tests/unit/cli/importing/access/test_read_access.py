@@ -19,6 +19,7 @@ from freehold_cli.importing.manifests import RenderOptions, render_folder
 from freehold_cli.importing.result import ImportResult
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import account_reader, granted_account
+from tests.harness.fakes.grants.used_account import granted_used_account
 from tests.harness.importing.kustomization import build_files
 
 pytestmark = pytest.mark.slow
@@ -97,7 +98,7 @@ async def test_access_is_written_as_role_access_where_it_has_a_field() -> None:
     ids=["regular", "irregular"],
 )
 async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(statements: tuple[str, ...]) -> None:
-    estate = granted_account(*statements)
+    estate = granted_used_account(*statements)
     selection = {"roles": ("READER", "TEAM", "odd.role"), "databases": ("D",)}
     folder = render_folder(await read(estate, **selection), RenderOptions())
     assert not folder.result.failures
@@ -114,7 +115,7 @@ async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(s
 
 
 async def test_share_and_grant_option_go_to_the_other_kinds() -> None:
-    estate = granted_account()
+    estate = granted_used_account()
     estate.role = "ACCOUNTADMIN"
     specs = [each.spec for each in (await read(estate)).resources]
     assert {"share": "X", "privileges": ["SELECT"], "onTable": "D.S.T2"} in specs
@@ -124,13 +125,13 @@ async def test_share_and_grant_option_go_to_the_other_kinds() -> None:
 
 
 async def test_selected_role_lists_the_roles_that_it_is_granted_to() -> None:
-    assert role_access(await read(granted_account(), roles=("READ*",))) == {
+    assert role_access(await read(granted_used_account(), roles=("READ*",))) == {
         "READER": {**READ_S, "members": {"roles": ["TEAM"]}}
     }
 
 
 async def test_grants_of_other_resources_are_skipped() -> None:
-    estate = granted_account("CREATE ROLE NEW", "GRANT INSERT ON TABLE D.S.T1 TO ROLE NEW")
+    estate = granted_used_account("CREATE ROLE NEW", "GRANT INSERT ON TABLE D.S.T1 TO ROLE NEW")
     for selector in ("all", "future"):
         objects = {selector: {"objectTypePlural": "TABLES" if selector == "all" else "VIEWS", "inSchema": "D.S"}}
         spec = {"accountRole": "NEW", "privileges": ["SELECT"], "onSchemaObject": objects}
@@ -145,7 +146,7 @@ async def test_grants_of_other_resources_are_skipped() -> None:
 
 
 async def test_future_grant_of_another_role_keeps_a_schema_out_of_a_pattern() -> None:
-    estate = granted_account(
+    estate = granted_used_account(
         "CREATE ROLE NEW",
         "CREATE SCHEMA D.OTHER",
         *(f"GRANT SELECT ON {each} TABLES IN DATABASE D TO ROLE NEW" for each in ("ALL", "FUTURE")),
@@ -157,7 +158,7 @@ async def test_future_grant_of_another_role_keeps_a_schema_out_of_a_pattern() ->
 
 async def test_role_whose_listing_is_cut_is_left_out_and_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(grant_listings, "SHOW_ROW_LIMIT", 6)
-    estate = granted_account()
+    estate = granted_used_account()
     estate.rewrite_rows = lambda text, rows: rows[:6] if text == 'SHOW GRANTS TO ROLE "READER"' else rows
     result = await read(estate, roles=("READER",))
     assert "READER" not in role_access(result)
@@ -165,14 +166,14 @@ async def test_role_whose_listing_is_cut_is_left_out_and_reported(monkeypatch: p
 
 
 async def test_role_that_sees_only_some_objects_writes_no_pattern() -> None:
-    estate = granted_account("GRANT ROLE READER TO ROLE R", "REVOKE MANAGE GRANTS ON ACCOUNT FROM ROLE R")
+    estate = granted_used_account("GRANT ROLE READER TO ROLE R", "REVOKE MANAGE GRANTS ON ACCOUNT FROM ROLE R")
     result = await read(estate, roles=("READER",))
     assert role_access(result)["READER"]["schemas"] == [{"name": "D.S", "privileges": ["USAGE"]}]
     assert "RESOLVE ALL" in str(result.not_visible[0])
 
 
 async def test_grant_that_no_kind_manages_is_a_failure() -> None:
-    estate = granted_account("GRANT SELECT ON TABLE D.S.T1 TO USER JOE")
+    estate = granted_used_account("GRANT SELECT ON TABLE D.S.T1 TO USER JOE")
     unknown = {"privilege": "USAGE", "granted_on": "BACKUP_SET", "name": "D.S.NIGHTLY", "granted_by": "R"}
     estate.rewrite_rows = lambda text, rows: (*rows, unknown) if text == 'SHOW GRANTS TO ROLE "TEAM"' else rows
     assert [each.source for each in (await read(estate)).failures] == [
@@ -183,14 +184,14 @@ async def test_grant_that_no_kind_manages_is_a_failure() -> None:
 
 async def test_each_role_takes_three_statements() -> None:
     counts = []
-    for estate in (granted_account(), granted_account("CREATE ROLE NEW", "GRANT ROLE NEW TO USER JOE")):
+    for estate in (granted_used_account(), granted_used_account("CREATE ROLE NEW", "GRANT ROLE NEW TO USER JOE")):
         await read(estate)
         counts.append(len(estate.queries))
     assert counts[1] - counts[0] == 3
 
 
 async def test_access_that_freehold_depends_on_is_skipped() -> None:
-    estate = granted_account("GRANT ROLE R TO USER JOE")
+    estate = granted_used_account("GRANT ROLE R TO USER JOE")
     async with account_reader(estate) as reader:
         inventory, excluded = Inventory(reader, Progress()), {Principal.role(("R",)): "needed"}
         result = await read_access(reader, Selection(roles=("R",)), inventory, Progress(), (), excluded)
@@ -208,29 +209,31 @@ async def test_grants_that_come_with_a_new_account_are_skipped() -> None:
 
 
 async def test_ownership_of_future_objects_is_imported() -> None:
-    result = await read(granted_account("GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA D.S TO ROLE TEAM"), roles=("TEAM",))
+    result = await read(
+        granted_used_account("GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA D.S TO ROLE TEAM"), roles=("TEAM",)
+    )
     assert role_access(result)["TEAM"]["futureOwnership"] == [{"inSchema": "D.S", "types": ["TABLE"]}]
     assert "GrantOwnership" not in {each.kind for each in result.resources}
 
 
 async def test_users_of_a_privileged_role_are_imported_only_on_request() -> None:
-    estate = granted_account("GRANT ROLE ACCOUNTADMIN TO USER JOE")
+    estate = granted_used_account("GRANT ROLE ACCOUNTADMIN TO USER JOE")
     assert "ACCOUNTADMIN" not in role_access(await read(estate))
     assert role_access(await read(estate, roles=("ACCOUNTADMIN",)))["ACCOUNTADMIN"]["members"] == {"users": ["JOE"]}
 
 
 async def test_selected_kind_takes_the_place_of_role_access() -> None:
-    result = await read(granted_account(), roles=("TEAM",), kinds=frozenset({"AccountRoleAssignment"}))
+    result = await read(granted_used_account(), roles=("TEAM",), kinds=frozenset({"AccountRoleAssignment"}))
     assert {"roleName": "TEAM", "toUser": "JANE"} in [each.spec for each in result.resources]
 
 
 async def test_grants_that_need_another_kind_are_counted_as_skipped() -> None:
-    result = await read(granted_account(), roles=("TEAM",), kinds=frozenset({"RoleAccess"}))
+    result = await read(granted_used_account(), roles=("TEAM",), kinds=frozenset({"RoleAccess"}))
     assert "needs --kind GrantPrivilegesToAccountRole" in [each.reason for each in result.skipped]
 
 
 async def test_database_roles_that_imported_privileges_imply_are_skipped() -> None:
-    estate = granted_account()
+    estate = granted_used_account()
     row = {"privilege": "USAGE", "granted_on": "DATABASE_ROLE", "name": "SNOWFLAKE.USAGE_VIEWER", "granted_by": "R"}
     listings = ('SHOW GRANTS TO ROLE "TEAM"', 'SHOW GRANTS TO ROLE "READER"')
     estate.rewrite_rows = lambda text, rows: (*rows, row) if text in listings else rows
@@ -239,7 +242,7 @@ async def test_database_roles_that_imported_privileges_imply_are_skipped() -> No
 
 
 async def test_database_role_of_a_user_is_imported_in_both_forms() -> None:
-    estate = granted_account("GRANT DATABASE ROLE D.DR TO USER JANE")
+    estate = granted_used_account("GRANT DATABASE ROLE D.DR TO USER JANE")
     assert role_access(await read(estate))["D.DR"]["members"] == {"users": ["JANE"]}
     assignments = (await read(estate, kinds=frozenset({"DatabaseRoleAssignment"}))).resources
     assert {"databaseRole": "D.DR", "toUser": "JANE"} in [each.spec for each in assignments]

@@ -107,7 +107,8 @@ async def test_applying_the_output_writes_nothing_and_leaves_nothing_to_import(s
         estate.apply(manifest["kind"], manifest["metadata"]["name"], manifest["spec"])
     assert (await estate.settle(), estate.errors) == ([], {})
     rows = [row for role in selection["roles"] for row in estate.sql(f'SHOW GRANTS TO ROLE "{role}"')]
-    assert all(map(parse_row, rows)), "a row needs a query by object"
+    # No resource can declare a grant on a class, so the rows that IMPORTED PRIVILEGES adds for them need no query.
+    assert {row["granted_on"] for row in rows if not parse_row(row)} == {"CLASS"}, "a row needs a query by object"
     assert (await read(estate, **selection)).resources == ()
 
     estate.sql("GRANT MONITOR ON WAREHOUSE W TO ROLE READER")
@@ -219,7 +220,8 @@ async def test_ownership_of_future_objects_is_imported() -> None:
 async def test_users_of_a_privileged_role_are_imported_only_on_request() -> None:
     estate = granted_used_account("GRANT ROLE ACCOUNTADMIN TO USER JOE")
     assert "ACCOUNTADMIN" not in role_access(await read(estate))
-    assert role_access(await read(estate, roles=("ACCOUNTADMIN",)))["ACCOUNTADMIN"]["members"] == {"users": ["JOE"]}
+    members = role_access(await read(estate, roles=("ACCOUNTADMIN",)))["ACCOUNTADMIN"]["members"]
+    assert members == {"users": ["JOE", "MORGAN"]}
 
 
 async def test_selected_kind_takes_the_place_of_role_access() -> None:

@@ -36,7 +36,7 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false}
-      - run: make verify OPTIONS="--connection verify --prefix FREEHOLD_CI --yes --record recording.jsonl"
+      - run: make verify OPTIONS="--connection verify --prefix FREEHOLD_CI --all-kinds --yes --record recording.jsonl"
         timeout-minutes: 120 # leaves time for the cleanup
         env: &login
           SNOWFLAKE_HOME: .github/snowflake

@@ -21,7 +21,8 @@ async def record() -> str:
     limits = Limits("FREEHOLD_VERIFY")
     run = Run(limits, ["Sequence"])
     async with reader_on(DirectConnection(new_engine(SESSION)), SESSION) as reader:
-        recorder = Recorder(reader, limits.prefix, ())
+        recorder = Recorder(limits, ())
+        recorder.set_login(reader)
         await run.execute(GuardedAccount(reader, limits, recorder.add), Progress())
     return "".join(recorder.lines(run.report))
 

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Iterable, Iterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +28,7 @@ from freehold_cli.verify.account import GuardedAccount
 from freehold_cli.verify.run import Run
 from freehold_cli.verify.safety import Limits, is_read
 from freehold_cli.verify.samples import VERIFIED
+from freehold_cli.verify.vocabulary import HIDDEN
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.emulated_account import DirectConnection, InterceptedConnection, SqlConnection
@@ -35,6 +38,19 @@ from tests.harness.sample_manifests import load_sample, secret_value
 Entry = Mapping[str, Any]
 """A line of a recording."""
 
+Outline = int | tuple[list[str], list[str]] | None
+"""The result of `_outline`."""
+
+_MANAGE_GRANTS = {
+    "created_on": None,
+    "privilege": "MANAGE GRANTS",
+    "granted_on": "ACCOUNT",
+    "name": "XY00000",
+    "granted_to": "ROLE",
+    "grant_option": "false",
+    "granted_by": "",
+}
+
 
 def role_statements(role: str, user: str | None = None) -> list[str]:
     """Return the statements of the role script that the guide recommends."""
@@ -43,10 +59,10 @@ def role_statements(role: str, user: str | None = None) -> list[str]:
     return [each for each in role_script.render_script(grants, role, absence, user) if not each.startswith("--")]
 
 
-def new_engine(session: SessionInfo, **seed: Any) -> Engine:
-    """Return an emulator's engine with the account and the role of a session."""
+def new_engine(session: SessionInfo, start: int = 1_800_000_000, **seed: Any) -> Engine:
+    """Return an emulator's engine with the account and the role of a session. `start` is its time in seconds."""
     identity = {"organization": session.organization, "name": session.account_name, "locator": session.locator}
-    ticks = iter(range(1_800_000_000_000, 1_900_000_000_000))
+    ticks = count(start * 1000)
     engine = Engine(clock=lambda: next(ticks) / 1000)
     statements = [] if session.role == "ACCOUNTADMIN" else role_statements(session.role)
     region = session.key.rpartition(".")[0]
@@ -85,11 +101,17 @@ class Recording:
     def session(self) -> SessionInfo:
         return SessionInfo(**self.summary["session"])
 
+    @property
+    def start(self) -> int:
+        """The first time that Snowflake has reported, in seconds. The probes send timestamps that follow it."""
+        clock = next(entry for entry in self.statements if entry.get("columns") == ["now"])
+        return int(datetime.fromisoformat(clock["rows"][0][0]["timestamp"]).timestamp())
+
     async def reconciler_differences(self) -> list[str]:
         """Run the reconciler and the probes on the recorded answers. Return the results that are not as recorded."""
         limits = Limits(self.summary["prefix"])
         run = Run(limits, [each["kind"] for each in self.summary["kinds"]])
-        async with reader_on(_RecordedConnection(self.statements), self.session) as reader:
+        async with reader_on(_RecordedConnection(self.statements, self.session.role), self.session) as reader:
             try:
                 await run.execute(GuardedAccount(reader, limits), Progress())
             except AssertionError as error:
@@ -100,27 +122,34 @@ class Recording:
 
     async def emulator_differences(self) -> list[str]:
         """Send the statements to the emulator. Return those with another error, other columns or other objects."""
-        connection, differences = DirectConnection(new_engine(self.session), self.session.role), []
+        connection, differences = DirectConnection(new_engine(self.session, self.start), self.session.role), []
         for entry in self.statements:
             statement = sql.keywords(_unmasked(entry["sql"]))
             expected = await _outline(_recorded(entry), self.summary["prefix"])
             actual = await _outline(connection.execute(statement), self.summary["prefix"])
-            if expected != actual:
+            if not _matches(expected, actual):
                 differences.append(f"{statement}: recorded {expected}, emulated {actual}")
         return differences
 
 
 class _RecordedConnection:
-    """Expects the writes in their recorded order. A read gets an answer that was recorded since the last write."""
+    """Expects the writes in their recorded order. A read gets an answer that was recorded since the last write.
 
-    def __init__(self, statements: Iterable[Entry]) -> None:
+    A recording lacks the account privileges of its role, so the role gets the one that proves absence.
+    """
+
+    def __init__(self, statements: Iterable[Entry], role: str) -> None:
+        self._role = role
         self._entries: Iterator[Entry] = iter(statements)
         self._advance()
 
     async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:  # noqa: ARG002
         text = statement.for_review
         if answers := self._reads.get(text):
-            return await _recorded(answers.pop(0) if len(answers) > 1 else answers[0])
+            result = await _recorded(answers.pop(0) if len(answers) > 1 else answers[0])
+            if text == f'SHOW GRANTS TO ROLE "{self._role}"':
+                return replace(result, rows=(*result.rows, _MANAGE_GRANTS | {"grantee_name": self._role}))
+            return result
         entry = self._next_write
         assert entry is not None, f"the recording ends before {text}"
         assert entry["sql"] == text, f"the recording has no {text} before {entry['sql']}"
@@ -163,15 +192,24 @@ async def _recorded(entry: Entry) -> StatementResult:
     return StatementResult(tuple(dict(zip(entry["columns"], row, strict=True)) for row in cells), None)
 
 
-async def _outline(answer: Awaitable[StatementResult], prefix: str) -> object:
+def _matches(recorded: Outline, emulated: Outline) -> bool:
+    """Return True if two outlines are equal, except that a hidden name matches any."""
+    if not (isinstance(recorded, tuple) and isinstance(emulated, tuple)):
+        return recorded == emulated
+    columns, names = recorded
+    emulated_columns, emulated_names = emulated
+    shown = Counter(name for name in names if HIDDEN not in name)
+    return columns == emulated_columns and len(names) == len(emulated_names) and shown <= Counter(emulated_names)
+
+
+async def _outline(answer: Awaitable[StatementResult], prefix: str) -> Outline:
     """Return the error number, or the columns and names of the rows that describe objects of the run."""
     try:
         rows = (await answer).rows
     except SnowflakeError as error:
         return error.number
     own = [row for row in rows if any(prefix in str(cell) for cell in row.values()) and "status" not in row]
-    # The name of a rotated token ends with the time of its rotation.
-    names = (str(row["name"]).partition("_ROTATED_")[0] for row in own if "name" in row)
+    names = (str(row["name"]) for row in own if "name" in row)
     return list(own[0]) if own else [], sorted(names)
 
 

@@ -231,7 +231,8 @@ class SelectionOptions:
 class VerifyOptions:
     """An option group for `with_option_groups`."""
 
-    kind: Annotated[list[str] | None, KIND.option("Defaults to all that are not skipped. Can be repeated.")] = None
+    kind: Annotated[list[str] | None, KIND.option("Defaults to the most used kinds. Can be repeated.")] = None
+    all_kinds: Annotated[bool, typer.Option("--all-kinds", help="Verify every kind that is not skipped.")] = False
     prefix: Annotated[
         str, typer.Option(metavar="NAME", help="The name of each account-level object starts with this and `_`.")
     ] = "FREEHOLD_VERIFY"
@@ -240,8 +241,8 @@ class VerifyOptions:
         typer.Option(
             metavar="PATH",
             dir_okay=False,
-            help="Write the statements and their results to this file, without secrets and without the names of the "
-            "account, the user and the host.",
+            help="Write the statements and their results to this file, without secrets, and without the names and "
+            "values of objects that the run has not created.",
         ),
     ] = None
     cleanup: Annotated[

@@ -136,7 +136,7 @@ def test_full_run_passes_changes_nothing_else_and_is_recorded_without_names_or_s
     monkeypatch.setattr(samples.Samples, "generate_secrets", generate_secrets)
     before = emulator.sequence
 
-    result = run("--yes", "--record", "run.jsonl", *(f"--kind={each}" for each in kinds))
+    result = run("--yes", "--record", "run.jsonl", *([f"--kind={each}" for each in kinds] or ["--all-kinds"]))
 
     assert result.exit_code == 0, result.stderr
     rows = table(result.stdout)
@@ -155,7 +155,11 @@ def test_full_run_passes_changes_nothing_else_and_is_recorded_without_names_or_s
     effects = [effect for each in others for effect in emulator.control.effects(each)]
     assert len(effects) > len(kinds or VERIFIED)
     assert [each for each in effects if PREFIX not in each] == []
-    assert [each.text for each in entries if re.match("ALTER (TASK|ALERT) .* RESUME", each.text)] == []
+    assert [each.text for each in entries if re.match("ALTER ALERT .* RESUME", each.text)] == []
+    task_states = [each.text for each in entries if re.fullmatch("ALTER TASK .* (RESUME|SUSPEND)", each.text)]
+    assert task_states[-1].endswith("SUSPEND")
+    assert rows["report"] == rows["import"] == ["ok"]
+    assert "cloud services credits." in result.stderr
 
     text = Path("run.jsonl").read_text()
     assert generated
@@ -184,7 +188,7 @@ def test_behavior_of_the_account_is_reported_and_handled(
 
 
 @pytest.mark.parametrize(
-    "options", [pytest.param("--kind Schema", id="one"), pytest.param("", id="all", marks=pytest.mark.exhaustive)]
+    "options", [pytest.param("--kind Schema", id="one"), pytest.param("", id="default", marks=pytest.mark.exhaustive)]
 )
 def test_trial_page_leads_from_a_new_account_to_a_recording(emulator: EmulatorProcess, options: str) -> None:
     # PostgreSQL's environment provides openssl if the host has none.
@@ -359,6 +363,7 @@ def test_cleanup_drops_only_objects_with_the_name_of_a_sample_and_the_marker(emu
         (("--yes", "--kind", "Tabel"), "unknown kind 'Tabel'; use one of Table"),
         (("--yes", "--kind", "AccountParameter"), "because it changes a setting of the account"),
         (("--yes", "--cleanup", "--kind", "Table"), "--cleanup cannot be combined with --kind"),
+        (("--yes", "--all-kinds", "--kind", "Table"), "--kind and --all-kinds are mutually exclusive"),
         (("--yes", "--record", "missing/run.jsonl"), "cannot write missing/run.jsonl"),
     ],
 )

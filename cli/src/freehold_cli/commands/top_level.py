@@ -187,9 +187,9 @@ def status(options: StatusOptions) -> None:
 def verify(options: VerifyOptions, login: LoginOptions) -> None:
     """Test Freehold in a Snowflake account, with temporary objects.
 
-    Takes the sample of each kind through create, idle, change, rename, drift, adopt and delete, and checks the
-    assumptions that ownership rests on. Needs no cluster. Exits with 1 if a kind
-    fails, an assumption does not hold or an object cannot be dropped.
+    Takes samples of the most used kinds through everyday edits and back, runs report and import on them, and checks
+    the assumptions that ownership rests on. Needs no cluster. Exits with 1 if a kind or a command fails, an assumption
+    does not hold or an object cannot be dropped.
     """
     from freehold_cli.verify.command import run
 

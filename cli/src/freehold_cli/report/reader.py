@@ -29,7 +29,7 @@ from freehold_cli.account.selection import Selection
 from freehold_cli.report.declarations import S, with_declarations
 from freehold_cli.report.snapshot import WITHOUT_USER_PRIVILEGES, Securable, Snapshot, User, UserDetails, build_graph
 
-_OBJECT_TYPES = ("WAREHOUSE", "DATABASE", "SCHEMA", "TABLE", "VIEW")
+OBJECT_TYPES = ("WAREHOUSE", "DATABASE", "SCHEMA", "TABLE", "VIEW")
 _UNSHARED_KINDS = ("APPLICATION", "APPLICATION PACKAGE", "PERSONAL DATABASE")
 """The kinds in SHOW DATABASES that cannot be granted to a share."""
 _TOPICS = {
@@ -88,10 +88,10 @@ async def read_snapshot(login: Login, progress: Progress) -> Snapshot:
 
 
 async def _read_objects(inventory: Inventory, progress: Progress) -> tuple[Securable, ...]:
-    listings = await progress.map("Listing objects", inventory.objects, map(kind_of, _OBJECT_TYPES))
+    listings = await progress.map("Listing objects", inventory.objects, map(kind_of, OBJECT_TYPES))
     objects = [
         _describe(each.exact_type(object_type), each)
-        for object_type, listing in zip(_OBJECT_TYPES, listings, strict=True)
+        for object_type, listing in zip(OBJECT_TYPES, listings, strict=True)
         for each in listing
     ]
     return tuple(sorted(objects, key=lambda each: (each.parts, each.type)))

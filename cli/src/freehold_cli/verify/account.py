@@ -8,10 +8,12 @@ from contextlib import aclosing, contextmanager, suppress
 from dataclasses import dataclass
 
 from freehold.audit.write_tag import WriteCause, WriteTag
+from freehold.base import sql
 from freehold.base.identity import Binding
 from freehold.base.sql import Sql
 from freehold.claims.model import Account
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.entries import Inventory
 from freehold.snowflake.kinds.registry import KINDS
@@ -27,7 +29,7 @@ from freehold.snowflake.planner.grants.statements import build_statements, exact
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.account.reader import AccountReader
-from freehold_cli.verify.safety import Limits, is_read
+from freehold_cli.verify.safety import Limits, Refused, is_read, resized_warehouse, task_suspension
 from freehold_cli.verify.samples import VERIFIED, Samples
 from freehold_controllers.snowflake.managed.base.connector import VerifiedLogin
 
@@ -58,6 +60,7 @@ class GuardedAccount:
     """One login. Once this exists, its client sends only the statements that the limits allow.
 
     Attributes:
+        sent: The number of statements so far, without those that set up a session.
         writes: The successful statements so far that were not reads.
         last_error: The error of the last statement that was rejected.
     """
@@ -68,9 +71,12 @@ class GuardedAccount:
         self.login = VerifiedLogin(
             reader.settings, session.role, Account(key=session.key, name=session.name), session.user
         )
+        self.reader = reader
+        self.sent = 0
         self.writes: list[Sql] = []
         self.last_error: SnowflakeError | None = None
         self._listener = listener
+        self._suspensions: set[Sql] = set()
         self._sample_objects = Samples(limits).account_objects()
         self.snowflake.intercept(self._send)
 
@@ -143,11 +149,31 @@ class GuardedAccount:
         return list(found.values())
 
     async def clean_up(self, only: Collection[PrefixedObject] | None = None) -> list[str]:
-        """Drop the objects that a run created. Return a message for each drop or listing that failed.
+        """Drop the objects that a run created. Return a message for each statement that failed.
+
+        Tasks are suspended first, because the drop of their database may fail.
 
         Args:
             only: The objects that the user has confirmed. None means all.
         """
+        # The failures that have ended the run may have opened the circuit breaker.
+        self.snowflake.breakers.forget(self.login.settings.provider)
+        await self._suspend_tasks()
+        errors = await self._drop(only)
+        return [*errors, *await self._suspend_tasks()] if errors else []
+
+    async def _suspend_tasks(self) -> list[str]:
+        """Suspend the tasks that the run may have left resumed. Return a message for each failure."""
+        errors = []
+        for suspension in sorted(self._suspensions, key=str):
+            try:
+                await self.execute(suspension)
+            except SnowflakeError as error:
+                if error.error_class is not ErrorClass.MISSING:
+                    errors.append(f"a task may still be resumed; run {suspension}. It failed with: {error}")
+        return errors
+
+    async def _drop(self, only: Collection[PrefixedObject] | None) -> list[str]:
         order = {object_type: index for index, object_type in enumerate(_DROP_ORDER)}
         while True:
             unlisted, errors = list[str](), list[str]()
@@ -164,6 +190,12 @@ class GuardedAccount:
 
     async def _send(self, statement: Sql, send: Callable[[], Awaitable[StatementResult]]) -> StatementResult:
         self.limits.check_statement(statement)
+        if warehouse := resized_warehouse(statement):
+            await self._require_suspended(warehouse)
+        if suspension := task_suspension(statement):
+            # A statement can take effect although it ends with an error.
+            self._suspensions.add(suspension)
+        self.sent += 1
         try:
             result = await (send() if is_read(statement) else _to_completion(send()))
         except SnowflakeError as error:
@@ -173,7 +205,14 @@ class GuardedAccount:
         self._listener(statement, result.rows)
         if not is_read(statement):
             self.writes.append(statement)
+            self._suspensions = {pending for pending in self._suspensions if pending.text != statement.text}
         return result
+
+    async def _require_suspended(self, warehouse: str) -> None:
+        """Raise Refused unless a warehouse is suspended. One that runs is billed for its new size at once."""
+        rows = await self.execute(sql.sql("SHOW WAREHOUSES LIKE {name}", name=sql.like(warehouse)))
+        if [row.get("state") for row in rows if row["name"] == warehouse] != ["SUSPENDED"]:
+            raise Refused(f"refused to resize the warehouse {warehouse}, because it is not suspended")
 
 
 async def _to_completion(sending: Awaitable[StatementResult]) -> StatementResult:

@@ -7,12 +7,12 @@ import shlex
 import signal
 import sys
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import asdict, replace
 from difflib import get_close_matches
 from functools import partial
 from pathlib import Path
-from typing import TextIO
 
 import typer
 
@@ -25,16 +25,17 @@ from freehold_cli.account.login.session import Login
 from freehold_cli.kinds.lookup import find_kind
 from freehold_cli.options import LoginOptions, VerifyOptions
 from freehold_cli.verify.account import GuardedAccount, PrefixedObject
+from freehold_cli.verify.credits import new_query_tag, read_credits
 from freehold_cli.verify.lifecycle import STEPS, KindResult, Outcome
 from freehold_cli.verify.listings import time_listings
 from freehold_cli.verify.recording import Recorder
 from freehold_cli.verify.run import Report, Run
 from freehold_cli.verify.safety import Limits
-from freehold_cli.verify.samples import SKIPPED, VERIFIED, warehouse_name
+from freehold_cli.verify.samples import MOST_USED, SKIPPED, VERIFIED, warehouse_name
 
 _COST = (
     "Estimated cost: less than 1 credit. The X-Small warehouse uses 1 credit per hour while it runs, and suspends "
-    "after 60 idle seconds. No data is stored, and nothing runs on a schedule."
+    "after 60 idle seconds. It is resized only while it is suspended. No data is stored, and no task is due."
 )
 
 
@@ -46,12 +47,25 @@ def run(options: VerifyOptions, login: LoginOptions) -> None:
         _check_options(options)
     except ValueError as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
-    operation = partial(
-        _clean_up_only if options.cleanup else _verify, options, limits, _cleanup_command(options, login)
+    cleanup_command = _cleanup_command(options, login)
+    with_login = partial(
+        run_with_login,
+        options=login,
+        provider_config=options.provider_config,
+        # A new session selects the warehouse of the login, and its queries would resume it.
+        warehouse=warehouse_name(limits),
+        query_tag=new_query_tag(),
     )
-    # A new session selects the warehouse of the login, and its queries would resume it.
-    warehouse = warehouse_name(limits)
-    raise typer.Exit(run_with_login(operation, login, provider_config=options.provider_config, warehouse=warehouse))
+    if options.cleanup:
+        raise typer.Exit(with_login(partial(_clean_up_only, options, limits, cleanup_command)))
+    plan = Run(limits, options.kind or (VERIFIED if options.all_kinds else MOST_USED))
+    recorder = Recorder(limits, (value for values in plan.secrets.values() for value in values.values()))
+    with _recording(options.record, recorder, plan.report):
+        interrupted = with_login(partial(_verify, options, plan, recorder, cleanup_command))
+    _print_report(plan.report, dict(SKIPPED) if options.all_kinds else {})
+    if interrupted:
+        raise console.fail("interrupted", EXIT_INTERRUPTED)
+    raise typer.Exit(0 if plan.report.passed else console.EXIT_FAILURE)
 
 
 def _full_name(name: str) -> str:
@@ -60,8 +74,10 @@ def _full_name(name: str) -> str:
 
 
 def _check_options(options: VerifyOptions) -> None:
-    if options.cleanup and (options.kind or options.record):
-        raise ValueError("--cleanup cannot be combined with --kind or --record; remove them")
+    if options.cleanup and (options.kind or options.all_kinds or options.record):
+        raise ValueError("--cleanup cannot be combined with --kind, --all-kinds or --record; remove them")
+    if options.kind and options.all_kinds:
+        raise ValueError("--kind and --all-kinds are mutually exclusive; remove one")
     for kind in options.kind or ():
         if kind in SKIPPED:
             raise ValueError(f"kind {kind} cannot be verified, because it {SKIPPED[kind]}; remove it from --kind")
@@ -73,11 +89,45 @@ def _check_options(options: VerifyOptions) -> None:
         raise ValueError("cannot ask for confirmation without a terminal; use --yes")
 
 
-async def _verify(options: VerifyOptions, limits: Limits, cleanup_command: str, login: Login) -> int:
-    plan = Run(limits, options.kind or VERIFIED)
-    secrets = (each for values in plan.secrets.values() for each in values.values())
-    recorder = Recorder(login.reader, limits.prefix, secrets)
-    account = GuardedAccount(login.reader, limits, recorder.add)
+@contextmanager
+def _recording(path: Path | None, recorder: Recorder, report: Report) -> Iterator[None]:
+    """Write the recording when the body ends, also if the login or the first statement has failed."""
+    if path is None:
+        yield
+        return
+    try:
+        path.open("a").close()
+    except OSError as error:
+        raise console.fail(f"cannot write {path}: {error.strerror}", console.EXIT_USAGE) from error
+    failure: BaseException | None = None
+    is_refused = False
+    try:
+        yield
+    except BaseException as error:
+        # The exit of a command has the error that was printed as its cause.
+        failure = error.__cause__ if isinstance(error, typer.Exit) else error
+        # A run that was declined, or whose prefix is in use, must not replace the recording of an earlier one.
+        is_refused = failure is None
+        raise
+    finally:
+        if not is_refused:
+            _write_recording(path, recorder.lines(report, failure), report)
+
+
+def _write_recording(path: Path, lines: Iterable[str], report: Report) -> None:
+    try:
+        path.write_text("".join(lines), encoding="utf-8")
+    except OSError as error:
+        report.errors.append(f"cannot write {path}: {error.strerror}")
+    else:
+        written = f"Wrote the recording to {path}. Read it before you share it."
+        console.err.print(console.escape_unprintable(written), markup=False)
+
+
+async def _verify(options: VerifyOptions, plan: Run, recorder: Recorder, cleanup_command: str, login: Login) -> bool:
+    """Ask, and run the plan. Return True if a signal has interrupted it."""
+    recorder.set_login(login.reader)
+    account = GuardedAccount(login.reader, plan.limits, recorder.add)
     await _require_unused_prefix(account, cleanup_command)
     _print_plan(plan, account)
     if missing := await account.missing_privileges(plan.privileges):
@@ -88,24 +138,7 @@ async def _verify(options: VerifyOptions, limits: Limits, cleanup_command: str, 
     _confirm("Create these objects?", options)
     # Another run may have started during the question, and the cleanup would drop its objects.
     await _require_unused_prefix(account, cleanup_command)
-    file = _open(options.record) if options.record else None
-    try:
-        interrupted = await _execute(plan, account, cleanup_command)
-    finally:
-        if file:
-            try:
-                with file:
-                    file.writelines(recorder.lines(plan.report))
-            except OSError as error:
-                plan.report.errors.append(f"cannot write {options.record}: {error.strerror}")
-            else:
-                written = f"Wrote the recording to {options.record}. Read it before you share it."
-                console.err.print(console.escape_unprintable(written), markup=False)
-    _print_report(plan.report, {} if options.kind else dict(SKIPPED))
-    if interrupted:
-        console.error("interrupted")
-        return EXIT_INTERRUPTED
-    return 0 if plan.report.passed else console.EXIT_FAILURE
+    return await _execute(plan, account, cleanup_command)
 
 
 async def _require_unused_prefix(account: GuardedAccount, cleanup_command: str) -> None:
@@ -122,8 +155,10 @@ async def _execute(plan: Run, account: GuardedAccount, cleanup_command: str) -> 
     async def execute() -> None:
         with show_progress() as progress:
             await plan.execute(account, progress)
-            if plan.report.complete:
-                plan.report.listings = await time_listings(account)
+        if plan.report.complete:
+            await plan.check_commands()
+            plan.report.listings = await time_listings(account)
+            plan.report.credits = await read_credits(account)
 
     work, loop = asyncio.create_task(execute()), asyncio.get_running_loop()
 
@@ -141,6 +176,7 @@ async def _execute(plan: Run, account: GuardedAccount, cleanup_command: str) -> 
         finally:
             errors = await _clean_up(account, cleanup_command)
             plan.report.errors += errors
+            plan.report.sent = account.sent
     if not errors:
         console.err.print("Dropped the objects of the run.")
     if not work.cancelled():
@@ -186,13 +222,6 @@ def _cleanup_command(options: VerifyOptions, login: LoginOptions) -> str:
     return shlex.join(("freehold", "verify", "--cleanup", *words))
 
 
-def _open(path: Path) -> TextIO:
-    try:
-        return path.open("w", encoding="utf-8")
-    except OSError as error:
-        raise console.fail(f"cannot write {path}: {error.strerror}", console.EXIT_USAGE) from error
-
-
 def _confirm(question: str, options: VerifyOptions) -> None:
     if not options.yes:
         console.confirm(question)
@@ -208,6 +237,7 @@ def _print_plan(plan: Run, account: GuardedAccount) -> None:
         f"  {pluralize(len(objects) - len(in_account), 'sample')} in that database, and the objects of the probes",
         *([f"  {pluralize(bindings, 'grant or attachment', 'grants and attachments')} among them"] if bindings else []),
         "One probe briefly grants IMPORTED PRIVILEGES on the database SNOWFLAKE to one of these roles.",
+        "The commands report and import then read the account. Nothing of it is recorded but these objects.",
         _COST,
     ]
     for line in lines:
@@ -231,17 +261,31 @@ def _print_report(report: Report, skipped: dict[str, str]) -> None:
         _print_table(("REASON", "SKIPPED"), [(why, ", ".join(each)) for why, each in zip(reasons, names, strict=True)])
     steps = [(each.kind, *(each.steps.get(name, "-") for name in STEPS), each.outcome) for each in kinds]
     _print_table(("KIND", *map(str.upper, STEPS), "RESULT"), steps)
-    for kind in (each for each in kinds if each.outcome is Outcome.FAILED):
-        console.error(f"{kind.kind}, {next(reversed(kind.steps), 'prerequisites')}: {kind.detail}")
-    for probe in (each for each in report.probes if each.failed):
-        console.error(f"{probe.question}: Freehold assumes {probe.assumed!r}, but got {probe.answer!r}. {probe.detail}")
-    for message in report.errors:
-        console.error(message)
+    if report.commands:
+        results = [(command.name, Outcome.FAILED if command.problem else Outcome.OK) for command in report.commands]
+        _print_table(("COMMAND", "RESULT"), results)
+    _print_problems(report)
     counts, assumptions = Counter(each.outcome for each in kinds), [each for each in report.probes if each.assumed]
     console.err.print(
         f"Kinds: {counts[Outcome.OK]} passed, {counts[Outcome.FAILED]} failed, {counts[Outcome.SKIPPED]} skipped. "
         f"Assumptions: {sum(not each.failed for each in assumptions)} of {len(assumptions)} hold."
     )
+    cost = report.credits or "The cloud services credits were not read, because the run has ended early."
+    console.err.print(console.escape_unprintable(f"Sent {report.sent:,} statements. {cost}"), markup=False)
+
+
+def _print_problems(report: Report) -> None:
+    for kind in (each for each in report.kinds if each.outcome is Outcome.FAILED):
+        console.error(f"{kind.kind}, {next(reversed(kind.steps), 'prerequisites')}: {kind.detail}")
+    for probe in (each for each in report.probes if each.failed):
+        console.error(f"{probe.question}: Freehold assumes {probe.assumed!r}, but got {probe.answer!r}. {probe.detail}")
+    for command in report.commands:
+        for gap in command.gaps:
+            console.warning(f"{command.name} is incomplete: {gap}")
+        if command.problem:
+            console.error(f"{command.name}: {command.problem}")
+    for message in report.errors:
+        console.error(message)
 
 
 def _print_table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

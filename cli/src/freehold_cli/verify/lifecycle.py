@@ -87,7 +87,7 @@ class Lifecycles:
             except Exception as error:  # A defect in the reconciler must not hide the results of other kinds.
                 is_unsupported = name == "create" and isinstance(error, UnsupportedFeature)
                 result.outcome = result.steps[name] = Outcome.SKIPPED if is_unsupported else Outcome.FAILED
-                result.detail = _describe(error)
+                result.detail = describe_error(error)
                 await self._discard(sample.key)
                 if name != "create":
                     self._may_remain.add(sample.key)
@@ -108,12 +108,19 @@ class Lifecycles:
                         name = sql.identifier(each.spec["name"])
                         await self.account.execute(sql.sql("USE WAREHOUSE {name}", name=name))
                 except Exception as error:  # See `verify`.
-                    message = f"the required {each.kind.name} was not created: {_describe(error)}"
+                    message = f"the required {each.kind.name} was not created: {describe_error(error)}"
                     failure = UnsupportedFeature if isinstance(error, UnsupportedFeature) else StepFailed
                     self._problems[each.key] = failure(message)
             if problem := self._problems[each.key]:
                 return problem
         return None
+
+    async def remove(self, manifest: Manifest) -> None:
+        """Delete a resource that was provided, so that `provide` creates its object again. Raises StepFailed."""
+        if self.controller.get(manifest.key):
+            self.controller.delete(manifest.key)
+            await self.settle(manifest.key)
+        self._problems.pop(manifest.key, None)
 
     async def apply(self, manifest: Manifest) -> list[Sql]:
         """Apply a manifest and `settle` it. Raises Refused if it exceeds the limits."""
@@ -173,6 +180,12 @@ class _Steps:
         return Outcome.OK
 
     async def change(self) -> Outcome:
+        """Apply the everyday edits and the sample again. For a kind without edits, change one field."""
+        if edits := self._run.samples.edits(self._manifest):
+            for version in (*edits, self._manifest):
+                _expect_writes(await self._run.apply(version))
+                _expect_no_writes(await self._resync())
+            return Outcome.OK
         if (change := next(self._changes(), None)) is None:
             return Outcome.NOT_APPLICABLE
         # A new query or body would need CREATE OR ALTER. The later steps use ALTER.
@@ -193,6 +206,9 @@ class _Steps:
         """A change outside of Freehold is corrected: another comment, or the removal of a binding."""
         account, kind, target = self._run.account, self._kind, self._targets()[0]
         if not kind.has_bindings and "comment" in self._mutable:
+            if "comment" not in self._manifest.spec:
+                # Freehold leaves a property alone that the spec does not have.
+                await self._edit(comment="Managed")
             comment = sql.literal(f"{account.limits.marker} Drifted")
             await account.execute(target.alter(sql.sql("SET COMMENT = {comment}", comment=comment)))
         elif kind.is_grant_rule:
@@ -290,7 +306,8 @@ def _expect_no_writes(writes: Sequence[Sql]) -> None:
         raise StepFailed(f"the object does not converge: nothing has changed, but Freehold sent {writes[0]}")
 
 
-def _describe(error: Exception) -> str:
+def describe_error(error: Exception) -> str:
+    """Return the message for an error that has ended a step."""
     if isinstance(error, SnowflakeError):
         return f"Snowflake error {error}"
     return str(error) if isinstance(error, StepFailed | Refused) else f"{type(error).__name__}: {error}"

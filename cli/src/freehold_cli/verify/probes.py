@@ -5,17 +5,23 @@ from __future__ import annotations
 import asyncio
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 
 from freehold.base import sql
+from freehold.base.text import pluralize
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.grant import parse_grant_row
 from freehold.snowflake.kinds.ai.semantic_view import SEMANTIC_VIEW
 from freehold.snowflake.model.composite_fields import ddl_body
 from freehold.snowflake.model.observation import Observation, Row
+from freehold.snowflake.sql.privileges import expand_all_privileges
 from freehold_cli.verify.account import GuardedAccount
 from freehold_cli.verify.safety import is_read
+
+_GRANT_PARTIALLY_EXECUTED = 3011
+"""GRANT ALL PRIVILEGES can end with this error. The privileges that it has granted are still the answer."""
 
 Results = Sequence[tuple[Row, ...]]
 """The rows of each query of a probe. Other statements are omitted."""
@@ -27,12 +33,14 @@ class Probe:
 
     Attributes:
         statements: Run in order. `{x}` and `{y}` are unused names in the schema `{schema}` of `{database}`, and
-            `{like_x}` and `{like_y}` are the clauses of SHOW that select them. `{role}`, `{user}` and `{warehouse}` are
-            objects of the run.
+            `{like_x}` and `{like_y}` are the clauses of SHOW that select them. `{role}`, `{parent}` (another role),
+            `{user}` and `{warehouse}` are objects of the run, and `{like_role}` selects one. After `_NOW`, `{past}`,
+            `{in_1_hour}` and `{in_2_hours}` are timestamps.
         read: Returns the answer. If a statement fails, the answer is `error` and its number instead.
         assumed: The answer that Freehold depends on. None if it needs no particular one.
         optional: The edition or the role may not allow the statements, so an error contradicts no assumption.
         sessions: Number of sessions that send each statement at the same time.
+        undo: Run last, also after an error, so that no grant remains for the next probe. Their errors are ignored.
     """
 
     question: str
@@ -41,6 +49,7 @@ class Probe:
     assumed: str | None = None
     optional: bool = False
     sessions: int = 1
+    undo: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -236,6 +245,79 @@ def _rotated_token(name: str) -> tuple[str, ...]:
         f"ALTER USER {{user}} ROTATE PROGRAMMATIC ACCESS TOKEN {name} EXPIRE_ROTATED_TOKEN_AFTER_HOURS = 1",
     )
 
+
+def _all_privileges(object_type: str, name: str, *setup: str) -> Probe:
+    """Freehold grants `allPrivileges` as a list of its own."""
+
+    def read(results: Results) -> str:
+        before, after = (Counter(str(row["privilege"]) for row in rows) for rows in results)
+        granted = set(after - before)
+        known = set(expand_all_privileges(object_type))
+        differences = {"only in Snowflake": granted - known, "only in Freehold": known - granted}
+        return (
+            "; ".join(f"{side}: {', '.join(sorted(names))}" for side, names in differences.items() if names) or "same"
+        )
+
+    on = f"ON {object_type} {name}"
+    statements = (*setup, f"SHOW GRANTS {on}", f"GRANT ALL PRIVILEGES {on} TO ROLE {{parent}}", f"SHOW GRANTS {on}")
+    undo = (f"REVOKE ALL PRIVILEGES {on} FROM ROLE {{parent}}",)
+    return Probe(
+        f"ALL PRIVILEGES on a {object_type.lower()}, compared with Freehold's list", statements, read, undo=undo
+    )
+
+
+def _role_counter(column: str, role: str, grantee: str) -> Probe:
+    """A counter that changes at once shows which role's memberships must be read again."""
+
+    def read(results: Results) -> str:
+        before, granted, revoked = (int(str(row[column])) for (row,) in results)
+        return _yes_or_no(granted == before + 1 and revoked == before)
+
+    show = "SHOW ROLES {like_role}"
+    revoke = f"REVOKE ROLE {role} FROM {grantee}"
+    statements = (show, f"GRANT ROLE {role} TO {grantee}", show, revoke, show)
+    return Probe(f"{column} in SHOW ROLES follows GRANT and REVOKE at once", statements, read, undo=(revoke,))
+
+
+def _expires_in(results: Results) -> str:
+    (clock,), listing = results
+    grants = [row for row in listing if row.get("role")]
+    return ", ".join(_time_left(row["expires_on"], clock["now"]) for row in grants) or "no rows"
+
+
+def _time_left(expires_on: object, now: object) -> str:
+    if isinstance(expires_on, datetime) and isinstance(now, datetime):
+        return f"in {pluralize(round((expires_on - now) / timedelta(hours=1)), 'hour')}"
+    return "not a timestamp" if expires_on else "never"
+
+
+def _temporary_grant(after: str, *clauses: str, show: str = "OF ROLE {role}") -> Probe:
+    """Temporary role grants are a preview, so an error is an answer like any other."""
+    grants = (f"GRANT ROLE {{role}} TO USER {{user}} {clause}".rstrip() for clause in clauses)
+    undo = ("REVOKE ROLE {role} FROM USER {user}",)
+    return Probe(f"expires_on {after}", (_NOW, *grants, f"SHOW GRANTS {show}"), _expires_in, undo=undo)
+
+
+def _hierarchy(grantee_type: str, grantee: str) -> Probe:
+    """With INCLUDE HIERARCHY, one statement could replace one for each inherited role."""
+
+    def read(results: Results) -> str:
+        direct, inherited = ({(row["privilege"], row["name"], row["grantee_name"]) for row in rows} for rows in results)
+        return _yes_or_no(bool(direct) and direct <= inherited)
+
+    statements = (
+        _TABLE,
+        _GRANT,
+        f"GRANT ROLE {{role}} TO {grantee_type} {grantee}",
+        "SHOW GRANTS TO ROLE {role}",
+        f"SHOW GRANTS TO {grantee_type} {grantee} INCLUDE HIERARCHY",
+    )
+    question = f"SHOW GRANTS TO {grantee_type} … INCLUDE HIERARCHY has the grants of an inherited role"
+    return Probe(question, statements, read, undo=(f"REVOKE ROLE {{role}} FROM {grantee_type} {grantee}",))
+
+
+_UNTIL_1_HOUR = "UNTIL {in_1_hour}"
+_UNTIL_2_HOURS = "UNTIL {in_2_hours}"
 
 PROBES = (
     Probe(
@@ -520,6 +602,24 @@ PROBES = (
         (*_rotated_token("B"), "ALTER USER {user} MODIFY PROGRAMMATIC ACCESS TOKEN B RENAME TO {user}", _SHOW_TOKENS),
         _follows_renamed_token,
     ),
+    _all_privileges("DATABASE", "{database}"),
+    _all_privileges("SCHEMA", "{schema}"),
+    _all_privileges("WAREHOUSE", "{warehouse}"),
+    _all_privileges("TABLE", "{x}", _TABLE),
+    _all_privileges("VIEW", "{x}", "CREATE VIEW {x} AS SELECT 1 AS A"),
+    _role_counter("assigned_to_users", "{role}", "USER {user}"),
+    _role_counter("granted_to_roles", "{role}", "ROLE {parent}"),
+    _role_counter("granted_roles", "{parent}", "ROLE {role}"),
+    _temporary_grant("in SHOW GRANTS OF ROLE after UNTIL in 2 hours", _UNTIL_2_HOURS),
+    _temporary_grant("in SHOW GRANTS TO USER after UNTIL in 2 hours", _UNTIL_2_HOURS, show="TO USER {user}"),
+    _temporary_grant("after UNTIL in 2 hours, then in 1 hour", _UNTIL_2_HOURS, _UNTIL_1_HOUR),
+    _temporary_grant("after the same with RESET EXPIRATION", _UNTIL_2_HOURS, f"{_UNTIL_1_HOUR} RESET EXPIRATION"),
+    _temporary_grant("after RESET EXPIRATION without a grant", f"{_UNTIL_1_HOUR} RESET EXPIRATION"),
+    _temporary_grant("after RESET EXPIRATION of a permanent grant", "", f"{_UNTIL_1_HOUR} RESET EXPIRATION"),
+    _temporary_grant("after UNTIL, then a GRANT without it", _UNTIL_1_HOUR, ""),
+    _temporary_grant("after UNTIL in the past", "UNTIL {past}"),
+    _hierarchy("ROLE", "{parent}"),
+    _hierarchy("USER", "{user}"),
 )
 
 
@@ -528,23 +628,34 @@ async def run_probe(
 ) -> ProbeResult:
     """Run a probe in a schema of the run. Raises Refused if a statement exceeds the limits.
 
-    `names` has the exact names for `role`, `user` and `warehouse`.
+    `names` has the exact names for `role`, `parent`, `user` and `warehouse`.
     """
     number = PROBES.index(probe) + 1
     values = {"database": sql.identifier(schema[0]), "schema": sql.identifier(*schema)}
     values |= {key: sql.identifier(name) for key, name in names.items()}
+    values["like_role"] = sql.sql("LIKE {name}", name=sql.like(names["role"]))
     for letter in "xy":
         name = f"PROBE{number}{letter.upper()}"
         values[letter] = sql.identifier(*schema, name)
         values[f"like_{letter}"] = sql.sql(
             "LIKE {name} IN SCHEMA {schema}", name=sql.like(name), schema=values["schema"]
         )
+    result = await _ask(account, probe, values)
+    for template in probe.undo:
+        with suppress(SnowflakeError):
+            await account.execute(sql.sql(template, **values))
+    return result
+
+
+async def _ask(account: GuardedAccount, probe: Probe, values: dict[str, sql.Sql]) -> ProbeResult:
     results = []
     try:
         for template in probe.statements:
             rows = await _send(account, statement := sql.sql(template, **values), probe.sessions)
             if is_read(statement):
                 results.append(rows)
+            if template == _NOW:
+                values |= _timestamps(rows)
     except SnowflakeError as error:
         assumed = None if probe.optional else probe.assumed
         return ProbeResult(probe.question, f"error {error.number or 0:06}", assumed, error.message)
@@ -554,6 +665,16 @@ async def run_probe(
         return ProbeResult(probe.question, "unexpected rows", probe.assumed, f"{type(error).__name__}: {error}")
 
 
+def _timestamps(clock: Sequence[Row]) -> dict[str, sql.Sql]:
+    """Return the timestamps of a probe. They follow Snowflake's clock, so that a replay sends the same ones."""
+    now = clock[0]["now"]
+    hours = {"past": -1, "in_1_hour": 1, "in_2_hours": 2}
+    if not isinstance(now, datetime):
+        now = datetime.fromtimestamp(0, UTC)
+    moments = {name: now.astimezone(UTC) + timedelta(hours=offset) for name, offset in hours.items()}
+    return {name: sql.literal(moment.isoformat(timespec="seconds")) for name, moment in moments.items()}
+
+
 async def _send(account: GuardedAccount, statement: sql.Sql, sessions: int) -> tuple[Row, ...]:
     """Send a statement in each session. Raise the first error only after all have ended."""
     if sessions > 1:
@@ -561,6 +682,8 @@ async def _send(account: GuardedAccount, statement: sql.Sql, sessions: int) -> t
         await asyncio.gather(*(account.execute(sql.keywords(_NOW)) for _ in range(sessions)))
     rows: tuple[Row, ...] = ()
     for result in await asyncio.gather(*(account.execute(statement) for _ in range(sessions)), return_exceptions=True):
+        if isinstance(result, SnowflakeError) and result.number == _GRANT_PARTIALLY_EXECUTED:
+            continue
         if isinstance(result, BaseException):
             raise result
         rows = result

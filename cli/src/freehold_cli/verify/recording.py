@@ -1,38 +1,63 @@
 """The file of `freehold verify --record`, in JSON Lines: a summary, and then one line for each statement.
 
-The summary has `source` (`snowflake` or `emulator`), `date`, `freehold` and `snowflake` (the versions), `prefix`,
-`session`, `complete`, `kinds` and `probes`. A statement has `sql`, and either `error` or `columns` and `rows`. A
-timestamp in a row is `{"timestamp": "<ISO 8601>"}`. An empty result has no columns.
+The summary has `source` (`snowflake`, `emulator`, or null without a login), `date`, `freehold` and `snowflake` (the
+versions), `prefix`, `session`, `complete`, `failure`, `kinds`, `probes`, `commands`, `sent` and `credits`. A statement
+has `sql`, and either `error` or `columns` and `rows`. A timestamp in a row is `{"timestamp": "<ISO 8601>"}`. An empty
+result has no columns.
+
+The file is meant to be shared, so three allow-lists decide what it keeps: statements and rows in `scope.py`, and words
+in `vocabulary.py`.
 """
 
 from __future__ import annotations
 
 import json
-import re
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import asdict
+from collections.abc import Iterable, Iterator
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from importlib.metadata import version
 from typing import Any
-from urllib.parse import quote
 
 from freehold.base import redaction
 from freehold.base.clock import utc_now
+from freehold.base.identifiers import quote
 from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold_cli.account.reader import AccountReader
 from freehold_cli.verify.run import Report
+from freehold_cli.verify.safety import Limits, is_read
+from freehold_cli.verify.samples import Samples
+from freehold_cli.verify.scope import RunScope
+from freehold_cli.verify.vocabulary import Vocabulary
 
-_ORGANIZATION, _ACCOUNT, _LOCATOR, _USER, _HOST = "MYORG", "MYACCOUNT", "XY00000", "MYUSER", "host.example"
+_SESSION = {
+    "organization": "MYORG",
+    "account_name": "MYACCOUNT",
+    "locator": "XY00000",
+    "user": "MYUSER",
+    "role": "MYROLE",
+}
+"""The names that replace those of the login."""
+
+_KEYWORD_COLUMNS = frozenset({
+    "default", "description", "format_options", "grant_on", "grant_to", "granted_on", "granted_to", "key", "level",
+    "parent_property", "privilege", "property", "property_default", "property_type", "resource_constraint",
+})  # fmt: skip
+"""The columns that only Snowflake and the run fill. They are kept whole, because a run looks for new keywords."""
 
 _ALREADY_EXISTS = 2002
 
-_DOTTED_WORD = re.compile(r"[\w.-]+")
 
-_IP_ADDRESS = re.compile(r"\b\d{1,3}(?:\.\d{1,3}){3}\b")
-_ADDRESS = "192.0.2.1"
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    """A statement with its error, or with the rows that are kept."""
+
+    text: str
+    error: SnowflakeError | None = None
+    columns: tuple[str, ...] = ()
+    rows: tuple[Row, ...] = ()
 
 
 class Recorder:
@@ -42,120 +67,119 @@ class Recorder:
         secrets: Values to mask in addition to the login's credential.
     """
 
-    def __init__(self, reader: AccountReader, prefix: str, secrets: Iterable[str]) -> None:
-        self._reader, self._prefix = reader, prefix
-        self._secrets = {*secrets, *redaction.collect_secrets(reader.settings)}
-        self._statements: list[dict[str, Any]] = []
-        session, settings = reader.session, reader.settings
-        identifier = f"{_ORGANIZATION}-{_ACCOUNT}"
-        # These also occur within generated IDs.
-        self._fragments = {f"{session.organization}-{session.account_name}": identifier, session.locator: _LOCATOR}
-        words = {
-            settings.account: identifier,
-            session.organization: _ORGANIZATION,
-            session.account_name: _ACCOUNT,
-            session.user: _USER,
-            settings.user or "": _USER,
-        }
-        # Errors quote a name as an SQL string, an identifier or a part of a URL.
-        for name, replacement in list(words.items()):
-            words |= dict.fromkeys((name.replace("'", "''"), name.replace('"', '""'), quote(name)), replacement)
-        self._sent_addresses: set[str] = set()
-        self._words = {each: words[each] for each in sorted(filter(None, words), key=len, reverse=True)}
+    def __init__(self, limits: Limits, secrets: Iterable[str]) -> None:
+        self._prefix = limits.prefix
+        self._secrets = set(secrets)
+        self._samples = Samples(limits)
+        self._scope = RunScope(limits, frozenset(target.parts[0] for target in self._samples.account_objects()))
+        self._reader: AccountReader | None = None
+        self._entries: list[_Entry] = []
+        self._has_written = False
+
+    def set_login(self, reader: AccountReader) -> None:
+        """Name the login, before its first statement."""
+        self._reader = reader
+        self._secrets.update(redaction.collect_secrets(reader.settings))
+        self._scope = replace(self._scope, role=reader.session.role)
 
     def add(self, statement: Sql, result: tuple[Row, ...] | SnowflakeError) -> None:
         """Record a statement. This is a `Listener` of `GuardedAccount`."""
-        entry: dict[str, Any] = {"sql": statement.for_review}
-        self._sent_addresses.update(_IP_ADDRESS.findall(statement.for_review))
+        if not self._scope.has_statement(statement):
+            return
+        self._has_written |= not is_read(statement)
+        text = statement.for_review
+        if self._scope.is_about_login(statement):
+            text = text.replace(quote(self._scope.role), quote(_SESSION["role"]))
         if isinstance(result, SnowflakeError):
-            entry["error"] = {"number": result.number, "sqlstate": result.sqlstate, "message": result.message}
+            entry = _Entry(text, result)
         else:
-            self._secrets.update(str(each["token_secret"]) for each in result if each.get("token_secret"))
-            rows = [each for each in result if self._is_relevant(statement, each)]
-            entry |= {"columns": list(result[0]) if result else [], "rows": [list(each.values()) for each in rows]}
-        last = self._statements[-1] if self._statements else {}
-        if last.get("sql") == entry["sql"] and last.get("error", {}).get("number") == _ALREADY_EXISTS:
+            self._secrets.update(str(row["token_secret"]) for row in result if row.get("token_secret"))
+            # An object that exists before the first write is not from this run, whatever its name.
+            lists_earlier_objects = text.startswith("SHOW ") and not self._has_written
+            rows = () if lists_earlier_objects else tuple(self._scope.own_rows(statement, result))
+            entry = _Entry(text, None, tuple(result[0]) if result else (), rows)
+        last = self._entries[-1] if self._entries else _Entry("")
+        if last.text == text and last.error and last.error.number == _ALREADY_EXISTS:
             # The loser of two concurrent CREATEs has run second, even if its response has arrived first.
-            self._statements.insert(-1, entry)
+            self._entries.insert(-1, entry)
         else:
-            self._statements.append(entry)
+            self._entries.append(entry)
 
-    def lines(self, report: Report) -> Iterator[str]:
-        """Yield the lines of the file."""
-        session = self._reader.session
-        summary = {
-            "source": "snowflake" if _is_snowflake_host(self._reader.settings.host) else "emulator",
+    def lines(self, report: Report, failure: BaseException | None = None) -> Iterator[str]:
+        """Yield the lines of the file. `failure` is the error that has ended the command, such as that of the login."""
+        words = Vocabulary(
+            sent=(redaction.redact_secrets(entry.text, self._secrets) for entry in self._entries),
+            keywords=self._public_texts(),
+            replacements=self._replacements(),
+            secrets=self._secrets,
+        )
+        for line in (self._summary(report, failure, words), *(self._line(entry, words) for entry in self._entries)):
+            yield json.dumps(line, separators=(",", ":")) + "\n"
+
+    def _public_texts(self) -> Iterator[str]:
+        """Yield the run's names, the region, Snowflake's keywords, and the sample's key, which is masked in SQL."""
+        yield from self._scope.names
+        if self._reader:
+            yield self._reader.session.region
+        key = self._samples["User"].spec["rsaPublicKeyValue"]
+        yield from (key, key.replace("\n", ""))
+        for row in (row for entry in self._entries for row in entry.rows):
+            yield from (str(value) for column, value in row.items() if column in _KEYWORD_COLUMNS)
+
+    def _replacements(self) -> dict[str, str]:
+        if self._reader is None:
+            return {}
+        replacements = {getattr(self._reader.session, name): value for name, value in _SESSION.items()}
+        return {self._reader.settings.user or "": _SESSION["user"], **replacements}
+
+    def _summary(self, report: Report, failure: BaseException | None, words: Vocabulary) -> dict[str, Any]:
+        summary: dict[str, Any] = {
+            "source": None,
             "date": utc_now().date().isoformat(),
             "freehold": version("freehold"),
-            "snowflake": session.version,
             "prefix": self._prefix,
-            "session": self._scrub({**asdict(session), "oauth_issuer": "", "key_suffix": ""}),
             "complete": report.complete,
-            "kinds": [{**asdict(each), "detail": self._scrub(each.detail)} for each in report.kinds],
+            # The message of a failed login has the names of the user, the host and local files.
+            "failure": failure and {"type": type(failure).__name__, "number": getattr(failure, "number", None)},
+            "kinds": [{**asdict(kind), "detail": words.message(kind.detail)} for kind in report.kinds],
             "probes": [
-                {**asdict(each), "answer": self._scrub(each.answer), "detail": self._scrub(each.detail)}
-                for each in report.probes
+                {**asdict(probe), "answer": words.value(probe.answer), "detail": words.message(probe.detail)}
+                for probe in report.probes
             ],
+            "commands": [
+                {"name": command.name, "passed": not command.problem, "gaps": len(command.gaps)}
+                for command in report.commands
+            ],
+            "sent": report.sent,
+            "credits": report.credits and {"statements": report.credits.statements, "used": report.credits.used},
         }
-        statements = (
-            {key: value if key == "columns" else self._scrub(value) for key, value in each.items()}
-            for each in self._statements
-        )
-        for entry in (summary, *statements):
-            yield json.dumps(entry, separators=(",", ":")) + "\n"
+        if self._reader:
+            session = self._reader.session
+            summary["source"] = (
+                "snowflake" if self._reader.settings.host.lower().endswith(SNOWFLAKE_HOSTS) else "emulator"
+            )
+            summary["snowflake"] = session.version
+            summary["session"] = {
+                "region": session.region,
+                **_SESSION,
+                "secondary_roles": "",
+                "version": session.version,
+            }
+        return summary
 
-    def _is_relevant(self, statement: Sql, row: Row) -> bool:
-        """Return False for a row of an account-wide listing that describes an object of somebody else."""
-        prefix = f"{self._prefix}_"
-        if "name" not in row or not statement.text.startswith("SHOW ") or f'"{prefix}' in statement.text:
-            return True
-        # The reconciler follows the grants of its role to find the account privileges.
-        inherits = row.get("granted_on") == "ROLE" and row.get("privilege") == "USAGE"
-        is_own = any(str(row.get(each)).removeprefix('"').startswith(prefix) for each in ("name", "database_name"))
-        return is_own or row.get("granted_on") == "ACCOUNT" or inherits
-
-    def _scrub(self, value: object) -> object:
-        """Return a value as JSON data, without secrets and names."""
-        if isinstance(value, Mapping):
-            return {key: self._scrub(each) for key, each in value.items()}
-        if isinstance(value, list):
-            return [self._scrub(each) for each in value]
-        if isinstance(value, datetime):
-            return {"timestamp": value.isoformat()}
-        if value is None or isinstance(value, int | float):
-            return value
-        text = redaction.redact_secrets(str(value), self._secrets)
-        # An account has several hosts, such as that of its image registry.
-        text = _DOTTED_WORD.sub(lambda word: _HOST if _is_snowflake_host(word[0].rstrip(".")) else word[0], text)
-        text = _replace(text, self._reader.settings.host, _HOST, whole_word=True)
-        # The error of a network policy has the address of the client. Those of the samples are needed for a replay.
-        text = _IP_ADDRESS.sub(lambda found: found[0] if found[0] in self._sent_addresses else _ADDRESS, text)
-        for name, replacement in self._fragments.items():
-            text = _replace(text, name, replacement, whole_word=False)
-        for name, replacement in self._words.items():
-            text = _replace(text, name, replacement, whole_word=True)
-        return text
+    def _line(self, entry: _Entry, words: Vocabulary) -> dict[str, Any]:
+        line: dict[str, Any] = {"sql": redaction.redact_secrets(entry.text, self._secrets)}
+        if error := entry.error:
+            # The error of a listing for the whole account can be about any object.
+            message = words.message(error.message) if self._scope.is_named_in(entry.text) else ""
+            return line | {"error": {"number": error.number, "sqlstate": error.sqlstate, "message": message}}
+        rows = [[_cell(column, value, words) for column, value in row.items()] for row in entry.rows]
+        return line | {"columns": entry.columns, "rows": rows}
 
 
-def _is_snowflake_host(host: str) -> bool:
-    return host.lower().endswith(SNOWFLAKE_HOSTS)
-
-
-def _replace(text: str, name: str, replacement: str, *, whole_word: bool) -> str:
-    """Replace a name in any case, and also with hyphens for underscores, as in a URL."""
-    folded, wanted, position, pieces = _fold(text), _fold(name), 0, list[str]()
-    while wanted and (start := folded.find(wanted, position)) >= 0:
-        end = start + len(wanted)
-        neighbors = text[start - 1 : start] + text[end : end + 1]
-        if whole_word and any(each.isalnum() or each == "_" for each in neighbors):
-            pieces.append(text[position : start + 1])
-            position = start + 1
-        else:
-            pieces += (text[position:start], replacement)
-            position = end
-    return "".join((*pieces, text[position:]))
-
-
-def _fold(text: str) -> str:
-    """Return a text of the same length, in lowercase and with underscores for hyphens."""
-    return (text.lower() if text.isascii() else "".join(each.lower()[0] for each in text)).replace("-", "_")
+def _cell(column: str, value: object, words: Vocabulary) -> object:
+    if isinstance(value, datetime):
+        return {"timestamp": value.isoformat()}
+    if value is None or isinstance(value, int | float):
+        return value
+    return str(value) if column in _KEYWORD_COLUMNS else words.value(str(value))

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from freehold.base.identifiers import qualified
+from freehold.base import sql
+from freehold.base.identifiers import qualified, unquote
 from freehold.base.identity import Binding, Name
 from freehold.base.sql import Sql
 from freehold.snowflake.kinds.registry import KINDS
@@ -17,6 +18,8 @@ from freehold.snowflake.sql import lexer
 from freehold.snowflake.tenancy.request import AccessRequest
 
 _PREFIX = re.compile(r"[A-Z][A-Z0-9_]{2,39}")
+
+_WAREHOUSE_SIZES = ("XSMALL", "SMALL")
 
 _READ_VERBS = ("SHOW", "DESCRIBE", "SELECT", "LIST")
 _READ_FUNCTIONS = frozenset({"SYSTEM$PIPE_STATUS"})
@@ -35,10 +38,12 @@ _OBJECT = f"(?:{'|'.join(_OBJECTS)})"
 _CREATE = "CREATE(?: OR ALTER| OR REPLACE)?(?: SECURE| TRANSIENT| HYBRID| DYNAMIC)?"
 _PRIVILEGES = "(?:(?!ON |TO |FROM )[A-Z_,]+ ){1,8}ON (?:(?:ALL|FUTURE) (?:(?!ON |TO |FROM |IN )[A-Z]+ ){1,4}IN )?"
 _GRANT_OPTIONS = "(?: WITH GRANT OPTION| (?:COPY|REVOKE) CURRENT GRANTS| RESTRICT| CASCADE)?"
+_EXPIRATION = "(?:UNTIL|FOR INTERVAL) text(?: RESET EXPIRATION)?"
 _CLASSIFIER = r"SNOWFLAKE \. DATA_PRIVACY \. CUSTOM_CLASSIFIER"
 _WRITE = re.compile(
     rf"(?:{_CREATE}|ALTER|DROP|UNDROP) {_OBJECT}(?: .*)?"
     rf"|(?:GRANT|REVOKE) (?:{_PRIVILEGES})?{_OBJECT}(?: \([A-Z0-9_, ]*\))? (?:TO|FROM) {_OBJECT}{_GRANT_OPTIONS}"
+    rf"|GRANT ROLE own TO USER own {_EXPIRATION}|REVOKE GRANT OPTION FOR ROLE own FROM ROLE own{_GRANT_OPTIONS}"
     # This grant ends with the role of the run, which no other role or user can receive.
     r"|(?:GRANT|REVOKE) IMPORTED PRIVILEGES ON DATABASE SNOWFLAKE (?:TO|FROM) ROLE own"
     rf"|CREATE {_CLASSIFIER} {_NAMES[2]} \( \)|GRANT {_CLASSIFIER} ROLE {_NAMES[2]} ! name TO ROLE own"
@@ -118,7 +123,7 @@ class Limits:
         except lexer.InvalidBody as error:
             raise Refused(f"refused a statement that cannot be parsed: {statement}") from error
         # The body of a task may have semicolons. Each session accepts only one statement in a request.
-        is_single = ";" not in tokens.texts or tokens.texts[:2] == ("CREATE", "TASK")
+        is_single = ";" not in tokens.texts or tokens.texts[:2] in (("CREATE", "TASK"), ("ALTER", "TASK"))
         calls = {each.strip('"') for each in tokens.texts if each.strip('"').startswith("SYSTEM$")}
         shape = self._shape(tokens.texts)
         is_plain = is_single and calls <= _READ_FUNCTIONS and "- > >" not in shape
@@ -126,6 +131,8 @@ class Limits:
             raise Refused(f"refused a statement that may change something outside the prefix: {statement}")
         if _CREATE_IN_ACCOUNT.match(shape) and f"COMMENT = '{self.marker}" not in statement.text:
             raise Refused(f"refused to create an object without the comment that cleanup needs: {statement}")
+        if (size := _warehouse_size(tokens.texts)) and size not in _WAREHOUSE_SIZES:
+            raise Refused(f"refused a warehouse that is larger than {_WAREHOUSE_SIZES[-1]}: {statement}")
 
     def _shape(self, tokens: Iterable[str]) -> str:
         """Return a statement with `own` for a quoted name with the prefix, `name` for another one, and `text`."""
@@ -141,6 +148,30 @@ class Limits:
 def is_read(statement: Sql) -> bool:
     """Return True if a statement that passed `Limits.check_statement` changes nothing."""
     return statement.text.partition(" ")[0] in _READ_VERBS
+
+
+def resized_warehouse(statement: Sql) -> str | None:
+    """Return the exact name of the warehouse whose size a statement that passed the limits may change, or None."""
+    tokens = lexer.tokenize(statement.text).texts
+    is_new = tokens[:2] == ("CREATE", "WAREHOUSE")
+    if is_new or not _warehouse_size(tokens):
+        return None
+    return unquote(next(token for token in tokens if token.startswith('"')))
+
+
+def task_suspension(statement: Sql) -> Sql | None:
+    """Return the statement that undoes the RESUME of a task. None for any other statement."""
+    if statement.text.startswith("ALTER TASK ") and statement.text.endswith('" RESUME'):
+        return sql.keywords(f"{statement.text.removesuffix('RESUME')}SUSPEND")
+    return None
+
+
+def _warehouse_size(tokens: Sequence[str]) -> str:
+    """Return the size that a statement sets, or an empty string. UNSET returns to XSMALL."""
+    if "WAREHOUSE_SIZE" not in tokens:
+        return ""
+    following = tokens[tokens.index("WAREHOUSE_SIZE") + 1 :]
+    return following[1].strip("'") if following[:1] == ("=",) else _WAREHOUSE_SIZES[0]
 
 
 def _changes_only_own(shape: str) -> bool:

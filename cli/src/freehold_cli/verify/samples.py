@@ -6,7 +6,7 @@ import re
 import secrets
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, reduce
 from importlib.resources import files
 from typing import Any
@@ -41,7 +41,10 @@ SKIPPED: Mapping[str, str] = {
 """The reason for each Snowflake kind that a run leaves out."""
 
 VERIFIED = tuple(sorted(KINDS.keys() - SKIPPED.keys()))
-"""The kinds of a full run."""
+"""The kinds of a run with --all-kinds."""
+
+MOST_USED = tuple(name for name in VERIFIED if KINDS[name].verify.edits)
+"""The kinds of a default run."""
 
 RENAMED_SUFFIX = "_RENAMED"
 """The suffix that the rename step appends to the name of a sample."""
@@ -70,6 +73,10 @@ class Samples:
     def __init__(self, limits: Limits) -> None:
         self._limits = limits
         self._by_kind = {name: _with_prefix(_load()[name], limits) for name in VERIFIED}
+        self._edits = {
+            sample.key: [_with_prefix(_load()[name], limits, edit) for edit in sample.kind.verify.edits]
+            for name, sample in self._by_kind.items()
+        }
         self._by_object = {
             (each.kind.object_type, self._parts(each)): each
             for each in self._by_kind.values()
@@ -78,6 +85,15 @@ class Samples:
 
     def __getitem__(self, kind: str) -> Manifest:
         return self._by_kind[kind]
+
+    def role(self, name: str) -> Manifest:
+        """Return the manifest of another account role than the sample, by its exact name."""
+        sample = self["AccountRole"]
+        return Manifest(sample.kind, name.lower().replace("_", "-"), {**sample.spec, "name": name})
+
+    def edits(self, manifest: Manifest) -> list[Manifest]:
+        """Return a sample after each of its kind's everyday edits. Another manifest has none."""
+        return self._edits.get(manifest.key, [])
 
     def names(self, manifest: Manifest) -> tuple[Name | Binding, ...]:
         """Return the object or the bindings that a manifest manages."""
@@ -90,13 +106,14 @@ class Samples:
         self._limits.check_manifest(manifest.kind, model, self.names(manifest), referenced)
 
     def with_prerequisites(self, *manifests: Manifest) -> list[Manifest]:
-        """Return the manifests and all that they need, each once and after its own prerequisites."""
+        """Return the manifests and all that they and their edits need, each once and after its own prerequisites."""
         ordered: dict[Key, Manifest] = {}
 
         def add(manifest: Manifest) -> None:
             if manifest.key not in ordered:
-                for each in self._direct_prerequisites(manifest):
-                    add(each)
+                for version in (manifest, *self.edits(manifest)):
+                    for prerequisite in self._direct_prerequisites(version):
+                        add(prerequisite)
                 ordered[manifest.key] = manifest
 
         for each in manifests:
@@ -128,8 +145,7 @@ class Samples:
             if found := self._by_object.get((touched.type, touched.name)):
                 yield found
             elif touched.type == "ROLE":
-                spec = {**self["AccountRole"].spec, "name": touched.name[0]}
-                yield Manifest(KINDS["AccountRole"], touched.name[0].lower().replace("_", "-"), spec)
+                yield self.role(touched.name[0])
         in_code = {name for _, text in sql_texts(model) for name in re.findall(r"[\w.]+", text)}
         for (_, parts), each in self._by_object.items():
             if len(parts) == Scope.SCHEMA.value and ".".join(parts) in in_code:
@@ -158,8 +174,19 @@ def _load() -> Mapping[str, Manifest]:
     return samples
 
 
-def _with_prefix(sample: Manifest, limits: Limits) -> Manifest:
+def _edited(spec: Spec, edit: Mapping[str, Any]) -> Spec:
+    """Return a spec after one of `VerifyOptions.edits`."""
+    result = dict(spec)
+    for key, value in edit.items():
+        name = key.removesuffix("+")
+        result[name] = value if name == key else [*spec[name], *value]
+    return {name: value for name, value in result.items() if value is not None}
+
+
+def _with_prefix(sample: Manifest, limits: Limits, edit: Mapping[str, Any] | None = None) -> Manifest:
     """Return a sample in which each name of an account-level object has the prefix, also within a qualified name."""
+    edit = edit or {}
+    sample = replace(sample, spec=_edited(sample.spec, edit))
     kind, model, spec = sample.kind, sample.model, deep_copy(sample.spec)
     for each in touched_objects(model, {}):
         _set_field(spec, each.field, join_exact((limits.name(each.name[0]), *each.name[1:])))
@@ -167,7 +194,8 @@ def _with_prefix(sample: Manifest, limits: Limits) -> Manifest:
     for path, text in sql_texts(model):
         _set_field(spec, path, _rename_database(text, database, limits.name(database)))
     if kind.scope is Scope.ACCOUNT and not kind.has_bindings:
-        spec |= {"name": limits.name(spec["name"]), "comment": f"{limits.marker} Temporary"}
+        comment = edit.get("comment") or "Temporary"
+        spec |= {"name": limits.name(spec["name"]), "comment": f"{limits.marker} {comment}"}
     return Manifest(kind, sample.name, spec | {"deletionPolicy": "Delete"})
 
 

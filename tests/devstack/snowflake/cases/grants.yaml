@@ -188,7 +188,7 @@ roles:
   - {sql: GRANT ROLE supplier TO USER u, effect: [grant USAGE ON ROLE SUPPLIER TO USER U BY USERADMIN]}
   - {sql: GRANT ROLE supplier TO USER u, effect: []}
   - sql: SHOW GRANTS OF ROLE supplier
-    columns: [created_on, role, granted_to, grantee_name, granted_by]
+    columns: [created_on, role, granted_to, grantee_name, granted_by, expires_on]
     rows: [{role: SUPPLIER, granted_to: ROLE, grantee_name: R2}, {granted_to: USER, grantee_name: U}]
   - {sql: SHOW GRANTS ON ROLE supplier, rows: [{privilege: USAGE, grantee_name: R2}, {privilege: OWNERSHIP, grantee_name: USERADMIN}]}
   - {sql: GRANT ROLE r2 TO ROLE supplier, error: '999999', text: roles would form a cycle}
@@ -206,11 +206,57 @@ roles:
   - sql: SHOW GRANTS
     as: R
     user: U
-    columns: [created_on, privilege, granted_on, name, role, granted_to, grantee_name, grant_option, granted_by]
+    columns: [created_on, privilege, granted_on, name, role, granted_to, grantee_name, grant_option, granted_by, expires_on]
     rows: [{role: R, privilege: USAGE, granted_on: ROLE, granted_to: USER, grantee_name: U}, {role: R2}]
   - {sql: SHOW GRANTS LIMIT 1, rows: [{role: R}]}
   - {as: R2, sql: GRANT ROLE supplier TO ROLE r, error: '003001', sqlstate: '42501', text: "Insufficient privileges to operate on role 'SUPPLIER'."}
   - {as: R, sql: GRANT ROLE supplier TO ROLE r, error: '002003', sqlstate: '02000', text: Role 'SUPPLIER'}
+
+# https://docs.snowflake.com/en/sql-reference/sql/grant-role
+temporary role grant ends on its own:
+  - {as: SECURITYADMIN, sql: GRANT ROLE supplier TO USER u FOR INTERVAL '30 minutes'}
+  - {as: R, user: U, later: 1790, sql: USE ROLE supplier}
+  - {as: R, user: U, later: 20, sql: USE ROLE supplier, error: '003013'}
+  - {as: SECURITYADMIN, sql: SHOW GRANTS OF ROLE supplier, rows: []}
+  - {sql: SHOW ROLES LIKE 'SUPPLIER', rows: [{assigned_to_users: 0}]}
+  - {sql: REVOKE ROLE supplier FROM USER u, effect: []}
+
+# https://docs.snowflake.com/en/sql-reference/sql/grant-role; assumed: without RESET EXPIRATION, the longer grant wins
+expiration of a repeated role grant:
+  - {as: SECURITYADMIN, sql: "GRANT ROLE supplier TO USER u UNTIL '2027-02-01 01:00:00 +01:00'"}
+  - {sql: SHOW GRANTS OF ROLE supplier, rows: [{expires_on: 1801440000000}]}
+  - {sql: SHOW GRANTS TO USER u, rows: [{expires_on: null}, {expires_on: null}, {expires_on: 1801440000000}]}
+  - {sql: "GRANT ROLE supplier TO USER u UNTIL '2027-02-01T00:00:00Z' RESET EXPIRATION", effect: []}
+  - {sql: GRANT ROLE supplier TO USER u FOR INTERVAL '1 HOUR', effect: []}
+  - "GRANT ROLE supplier TO USER u UNTIL '2027-02-02T00:00:00Z'"
+  - {sql: SHOW GRANTS OF ROLE supplier, rows: [{expires_on: 1801526400000}]}
+  - GRANT ROLE supplier TO USER u
+  - {sql: GRANT ROLE supplier TO USER u FOR INTERVAL '7 DAYS', effect: []}
+  - {later: 2000000, sql: SHOW GRANTS OF ROLE supplier, rows: [{expires_on: null}]}
+  - GRANT ROLE supplier TO USER u FOR INTERVAL '1 DAY' RESET EXPIRATION
+  - {later: 86401, sql: SHOW GRANTS OF ROLE supplier, rows: []}
+
+# https://docs.snowflake.com/en/sql-reference/sql/grant-role; assumed: a time in the past is refused
+invalid expiration of a role grant:
+  - {as: SECURITYADMIN, sql: GRANT ROLE supplier TO ROLE r2 FOR INTERVAL '1 DAY', error: '001003'}
+  - {sql: GRANT ROLE supplier TO USER u RESET EXPIRATION, error: '001003'}
+  - {sql: GRANT ROLE supplier TO USER u FOR INTERVAL '0 DAYS', error: '999999', text: Invalid interval}
+  - {sql: GRANT ROLE supplier TO USER u FOR INTERVAL '1 WEEK', error: '999999', text: Invalid interval}
+  - {sql: GRANT ROLE supplier TO USER u UNTIL '2020-01-01', error: '999999', text: must be in the future}
+  - {sql: SHOW GRANTS OF ROLE supplier, rows: []}
+
+# https://docs.snowflake.com/en/release-notes/2026/other/2026-11-16-show-grants-include-hierarchy
+INCLUDE HIERARCHY:
+  - {as: ACCOUNTADMIN, sql: CREATE DATABASE d}
+  - CREATE DATABASE ROLE d.reader
+  - GRANT SELECT ON FUTURE TABLES IN DATABASE d TO DATABASE ROLE d.reader
+  - GRANT DATABASE ROLE d.reader TO ROLE supplier
+  - GRANT ROLE supplier TO ROLE r2
+  - GRANT USAGE ON FUTURE SCHEMAS IN DATABASE d TO ROLE public
+  - {sql: SHOW FUTURE GRANTS TO ROLE r2, rows: []}
+  - {sql: SHOW FUTURE GRANTS TO ROLE r2 INCLUDE HIERARCHY, rows: [{grantee_name: PUBLIC}, {privilege: SELECT, grantee_name: READER}]}
+  - SHOW GRANTS TO USER u INCLUDE HIERARCHY LIMIT 1
+  - {sql: SHOW GRANTS OF ROLE r2 INCLUDE HIERARCHY, error: '001003'}
 
 # https://docs.snowflake.com/en/user-guide/security-access-control-overview#system-defined-roles
 system roles keep their hierarchy:

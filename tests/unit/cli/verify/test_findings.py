@@ -15,7 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Row
-from freehold_cli.account.reader import Progress
+from freehold_cli.account.reader import AccountReader, Progress
 from freehold_cli.verify import lifecycle
 from freehold_cli.verify.account import GuardedAccount
 from freehold_cli.verify.listings import time_listings
@@ -137,6 +137,57 @@ async def test_trial_account_passes_without_external_access(
     assert report.passed
 
 
+@pytest.mark.slow
+async def test_preview_features_that_the_account_lacks_are_answers() -> None:
+    class OlderConnection(RewritingConnection):
+        async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
+            if " UNTIL " in statement.text or statement.text.endswith("INCLUDE HIERARCHY"):
+                raise SnowflakeError("SQL compilation error: syntax error", number=1003)
+            return await super().execute(statement, query_tag)
+
+    run = Run(LIMITS, [])
+    async with reader_on(OlderConnection(lambda _sent, row: row), ACCOUNT_FACTS) as reader:
+        account = GuardedAccount(reader, LIMITS)
+        await run.execute(account, Progress())
+        memberships = await account.execute(sql.keywords('SHOW GRANTS OF ROLE "RUN_ANALYST"'))
+    probes = [probe for probe in run.report.probes if "expires_on" in probe.question or "HIERARCHY" in probe.question]
+    assert {probe.answer for probe in probes} == {"error 001003"}
+    assert (run.report.passed, memberships) == (True, ())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("listing", "change", "problems"),
+    [
+        ("SHOW TABLES IN", {"name": "OTHER"}, {"report": "it lacks table", "import": "it lacks table"}),
+        ("SHOW TABLES IN", {"comment": ""}, {"import": "the imported Table lacks comment"}),
+        ("SHOW TABLES IN", {"comment": "Other"}, {"import": "the imported Table differs from its object"}),
+        ('SHOW GRANTS TO ROLE "RUN_ANALYST"', {}, {"report": "it lacks USAGE", "import": "it lacks USAGE"}),
+    ],
+    ids=["object", "field", "value", "grant"],
+)
+async def test_report_and_import_that_differ_from_the_manifests_fail(
+    monkeypatch: pytest.MonkeyPatch, listing: str, change: Row, problems: dict[str, str]
+) -> None:
+    query = AccountReader.query
+
+    async def misread(self: AccountReader, statement: Sql) -> tuple[Row, ...]:
+        rows = await query(self, statement)
+        if not statement.text.startswith(listing):
+            return rows
+        return tuple({**row, **change} for row in rows) if change else ()
+
+    monkeypatch.setattr("freehold_cli.verify.run.PROBES", ())
+    monkeypatch.setattr(AccountReader, "query", misread)
+    run = Run(LIMITS, ["Table", "RoleAccess"] if "GRANTS" in listing else ["Table"])
+    async with reader_on(DirectConnection(new_engine(ACCOUNT_FACTS)), ACCOUNT_FACTS) as reader:
+        await run.execute(GuardedAccount(reader, LIMITS), Progress())
+        await run.check_commands()
+    found = {command.name: command.problem for command in run.report.commands if command.problem}
+    assert {name: problem[: len(problems.get(name, problem))] for name, problem in found.items()} == problems, found
+    assert not run.report.passed
+
+
 async def test_write_ends_before_a_repeated_cancellation_takes_effect() -> None:
     started, may_end = asyncio.Event(), asyncio.Event()
 
@@ -195,7 +246,8 @@ async def test_tokens_and_instance_roles_are_probed_and_no_token_is_recorded() -
 
     run = Run(LIMITS, [])
     async with reader_on(RewritingConnection(collect), ACCOUNT_FACTS) as reader:
-        recorder = Recorder(reader, LIMITS.prefix, ())
+        recorder = Recorder(LIMITS, ())
+        recorder.set_login(reader)
         await run.execute(GuardedAccount(reader, LIMITS, recorder.add), Progress())
     probes = [each for each in run.report.probes if "token" in each.question or "instance role" in each.question]
     assert [each.answer for each in probes] == ["yes", "same", "no"], probes

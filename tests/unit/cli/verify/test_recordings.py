@@ -16,6 +16,7 @@ from freehold.snowflake.client.session import SessionInfo
 from freehold_cli.account.reader import AccountReader
 from freehold_cli.verify.recording import Recorder
 from freehold_cli.verify.run import Report
+from freehold_cli.verify.safety import Limits
 from release.generate.verification import last_verified
 from tests.harness.fakes.reconciler import SETTINGS
 from tests.harness.paths import ROOT
@@ -46,35 +47,60 @@ async def test_both_replays_notice_a_renamed_column(tmp_path: Path) -> None:
     assert "SHOW SEQUENCES" in "".join(await recording.emulator_differences())
 
 
+@pytest.mark.slow
 def test_names_and_secrets_are_replaced_in_statements_rows_and_errors() -> None:
     session = SessionInfo("AWS_EU_WEST_1", "CN12345", "CANARYORG", "CANARY_PROD", "Canary User", "R", "", "10")
     host, password = "canaryorg-canary-prod.snowflakecomputing.com", Password("Secret", "canary-password")
     settings = replace(
         SETTINGS, account="CANARYORG-CANARY_PROD", host=host, user="o'canary@example.com", credential=password
     )
-    recorder = Recorder(AccountReader(SnowflakeClient("test"), settings, session), "RUN", ["canary-generated"])
+    recorder = Recorder(Limits("RUN"), ["canary-generated"])
+    recorder.set_login(AccountReader(SnowflakeClient("test"), settings, session))
     cells = (
         *(f"https://{host}/x", "canaryorg-canary-prod.registry.snowflakecomputing.com/run_sales", "CN12345_SFCRole=2"),
         *("CANARYORG.CANARY_PROD", "USER$Canary User", "canary-password", "canary-generated"),
         *("o'canary@example.com", "'O''Canary@example.com'", "?user=o%27canary%40example.com"),
         *("CANARYORG_CANARY_PROD_1", "IP/Token 198.51.100.7 is not allowed"),
+        *("Canary", "CANARY.RAW.ORDERS", "s3://canary/x", "user@example.com"),
     )
-    secret = sql.sql('ALTER SECRET "RUN_A" SET SECRET_STRING = {value}', value=sql.literal("canary", secret=True))
+    secret = sql.sql('ALTER SECRET "RUN_LOADER" SET SECRET_STRING = {value}', value=sql.literal("canary", secret=True))
     recorder.add(secret, SnowflakeError(" ".join(cells), number=1003))
-    recorder.add(sql.keywords('DESCRIBE USER "RUN_A"'), tuple({"value": each} for each in cells))
-    names = ("CANARY_OFFICE", "RERUN_CANARY", "SALES.RAW.RUN_CANARY", '"canary.RUN_A@example.org"', "RUN_OFFICE")
+    recorder.add(sql.keywords('DESCRIBE USER "RUN_LOADER"'), tuple({"value": each} for each in cells))
+    names = (
+        "CANARY_OFFICE",
+        "RERUN_CANARY",
+        "SALES.RAW.RUN_CANARY",
+        '"canary.RUN_A@example.org"',
+        "RUN_FROM_THE_OFFICE",
+        "RUN_CANARY",
+    )
     recorder.add(sql.keywords("SHOW NETWORK POLICIES"), tuple({"name": each} for each in names))
 
     text = "".join(recorder.lines(Report(errors=["canary"])))
 
     assert "canary" not in text.lower()
     assert "CN12345" not in text
+    assert "user@example.com" not in text
     assert "198.51.100.7" not in text
     summary, failed, described, listed = map(json.loads, text.splitlines())
     assert summary["source"] == "snowflake"
     assert failed["error"]["number"] == 1003
     assert ["MYORG.MYACCOUNT"] in described["rows"]
-    assert (listed["columns"], listed["rows"]) == (["name"], [["RUN_OFFICE"]])
+    assert (listed["columns"], listed["rows"]) == (["name"], [["RUN_FROM_THE_OFFICE"]])
+
+
+@pytest.mark.slow
+def test_error_keeps_its_english_and_the_names_of_the_run() -> None:
+    recorder = Recorder(Limits("RUN"), ())
+    message = "Object 'RUN_SALES' does not exist or not authorized. Role 'owner' or ANALYST can't use it."
+    recorder.add(sql.keywords('DROP DATABASE "RUN_SALES"'), SnowflakeError(message, number=2003))
+    recorder.add(sql.keywords("SHOW TABLES IN ACCOUNT"), SnowflakeError(message, number=2003))
+    recorder.add(sql.keywords('SHOW TABLES IN DATABASE "SALES"'), SnowflakeError(message, number=2003))
+
+    _summary, own, whole_account = map(json.loads, recorder.lines(Report()))
+
+    assert own["error"]["message"] == message.replace("owner", "HIDDEN").replace("ANALYST", "HIDDEN")
+    assert whole_account["error"] == {"number": 2003, "sqlstate": None, "message": ""}
 
 
 def test_only_a_pass_in_a_real_account_counts_as_verified(tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from freehold.base import sql
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli.verify.safety import Limits, Refused
-from freehold_cli.verify.samples import SKIPPED, VERIFIED, Manifest, Samples
+from freehold_cli.verify.samples import MOST_USED, SKIPPED, VERIFIED, Manifest, Samples
 
 LIMITS = Limits("RUN")
 SAMPLES = Samples(LIMITS)
@@ -24,6 +24,14 @@ def test_every_snowflake_kind_is_verified_or_skipped_with_a_reason() -> None:
     kinds = [name for name, kind in DECLARED_KINDS.items() if kind.domain is not Domain.POSTGRES]
     assert sorted((*VERIFIED, *SKIPPED)) == sorted(kinds)
     assert all(SKIPPED.values())
+
+
+def test_default_run_has_15_kinds() -> None:
+    assert len(MOST_USED) == 15
+
+
+def test_resumed_task_is_due_only_on_a_leap_day() -> None:
+    assert all(edit.spec["schedule"].endswith(" 29 2 * UTC") for edit in SAMPLES.edits(SAMPLES["Task"]))
 
 
 def test_kind_that_snowflake_no_longer_creates_is_skipped() -> None:
@@ -118,6 +126,9 @@ def test_account_parameter_is_refused() -> None:
         'CALL "RUN_A"."S"."P"()',
         'USE WAREHOUSE "LOADING"',
         "SHOW 'unterminated",
+        "ALTER WAREHOUSE \"RUN_A\" SET WAREHOUSE_SIZE = 'MEDIUM'",
+        "CREATE WAREHOUSE \"RUN_A\" WAREHOUSE_SIZE = 'X-LARGE' COMMENT = '[freehold_verify RUN] Temporary'",
+        'GRANT ROLE "RUN_A" TO USER "ALICE" UNTIL \'2030-01-01\'',
     ],
 )
 def test_statement_outside_the_prefix_is_refused(text: str) -> None:

@@ -35,6 +35,7 @@ def run_with_login(
     provider_config: str | None = None,
     namespace: str | None = None,
     warehouse: str | None = None,
+    query_tag: str = "",
     needs_cluster: bool = False,
 ) -> T:
     """Run `operation` with a login. If the login, the account or the cluster fails, print the error and exit.
@@ -44,7 +45,7 @@ def run_with_login(
 
     async def run() -> T:
         async with session.open_login(
-            options, provider_config, namespace, warehouse, needs_cluster=needs_cluster
+            options, provider_config, namespace, warehouse, query_tag, needs_cluster=needs_cluster
         ) as login:
             return await operation(login)
 

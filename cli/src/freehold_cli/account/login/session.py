@@ -82,6 +82,7 @@ async def open_login(
     provider_config: str | None,
     namespace: str | None,
     warehouse: str | None = None,
+    query_tag: str = "",
     *,
     needs_cluster: bool = False,
 ) -> AsyncIterator[Login]:
@@ -89,7 +90,7 @@ async def open_login(
 
     The login is `--connection` or `--provider-file` if one is set, and otherwise the ProviderConfig in the cluster. If
     none is named and the default of the Namespace is missing, it is the default connection. `warehouse` is an exact
-    name that replaces the warehouse of the login.
+    name that replaces the warehouse of the login, and `query_tag` replaces its text for QUERY_TAG.
 
     Reading a cluster can run the credential plugin of a kubeconfig that has nothing to do with the account. With one of
     the first two logins it is read only for `needs_cluster`, or if a context, a ProviderConfig or a namespace is named.
@@ -120,6 +121,7 @@ async def open_login(
             console.warning(f"the claims in the cluster are not checked: {problem}")
         settings = settings.with_role(exact_name(options.login_role))
         settings = replace(settings, warehouse=warehouse or settings.warehouse)
+        settings = replace(settings, query_tag=query_tag or settings.query_tag)
         limiter = RateLimiter()
         client = SnowflakeClient("freehold-cli", statement_timeout=_STATEMENT_TIMEOUT, rate_limiter=limiter)
         await stack.enter_async_context(client)

@@ -107,4 +107,5 @@ def _format_grant(grant: Grant, catalog: Catalog, preposition: str) -> str:
     on = securable if grant.future is None else f"FUTURE {grant.future} IN {securable}"
     option = " WITH GRANT OPTION" if grant.grant_option else ""
     by = "" if grant.by is None else f" BY {format_name((catalog[grant.by].name,))}"
-    return f"{grant.privilege} ON {on} {preposition} {_format_object(catalog[grant.to], catalog)}{option}{by}"
+    until = "" if grant.expires_on is None else f" UNTIL {grant.expires_on}"
+    return f"{grant.privilege} ON {on} {preposition} {_format_object(catalog[grant.to], catalog)}{option}{until}{by}"

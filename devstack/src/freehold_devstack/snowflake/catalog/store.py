@@ -87,6 +87,7 @@ class Grant:
         on, to: IDs of the securable and the grantee.
         by: ID of the role shown as granted_by, or None for system grants.
         future: For a future grant, the kind of objects in `on` that it applies to. None for a grant on `on` itself.
+        expires_on: The end of a temporary role grant, in milliseconds since the Unix epoch. None for a permanent grant.
     """
 
     privilege: str
@@ -96,6 +97,7 @@ class Grant:
     created_on: int
     grant_option: bool = False
     future: str | None = None
+    expires_on: int | None = None
 
     @property
     def key(self) -> GrantKey:
@@ -145,6 +147,7 @@ class Catalog:
         self._grants_on: defaultdict[int, dict[GrantKey, None]] = defaultdict(dict)
         self._future_in: defaultdict[int, dict[GrantKey, None]] = defaultdict(dict)
         self._grants_to: defaultdict[int, dict[GrantKey, None]] = defaultdict(dict)
+        self._expirations: dict[GrantKey, int] = {}
         self._changes: list[RecordChange] = []
         self._inherited: dict[int, frozenset[int]] = {}
         self._account_privileges: dict[int, frozenset[str]] = {}
@@ -216,6 +219,11 @@ class Catalog:
     def revoke(self, grant: Grant) -> None:
         self._record(RecordChange(grant, None))
 
+    def expire_grants(self, now: int) -> None:
+        """Remove the temporary grants that have ended. No statement does this, so it belongs to no transaction."""
+        for key in [key for key, expires_on in self._expirations.items() if expires_on <= now]:
+            self.apply(RecordChange(self._grants[key], None))
+
     def _record(self, change: RecordChange) -> None:
         self.apply(change)
         self._changes.append(change)
@@ -250,6 +258,8 @@ class Catalog:
             self._grants[record.key] = record
             self._grant_index(record)[record.key] = None
             self._grants_to[record.to][record.key] = None
+            if record.expires_on is not None:
+                self._expirations[record.key] = record.expires_on
             return
         self._objects[record.id] = record
         self._negative_ids += record.id < 0
@@ -265,6 +275,7 @@ class Catalog:
             del self._grants[record.key]
             del self._grant_index(record)[record.key]
             del self._grants_to[record.to][record.key]
+            self._expirations.pop(record.key, None)
             return
         del self._objects[record.id]
         self._negative_ids -= record.id < 0

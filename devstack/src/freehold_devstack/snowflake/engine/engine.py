@@ -333,8 +333,10 @@ class Engine:
         """Return the context for a statement that starts now. `parameters` apply to that statement only."""
         account = self.accounts[session.account]
         peers = {each.identity.qualified: each.catalog for each in self.accounts.values() if each is not account}
+        now = self.now()
+        account.catalog.expire_grants(now)
         return Context(
-            self._types, account.identity, account.catalog, session, self.now(), parameters or {}, peers, account.meter
+            self._types, account.identity, account.catalog, session, now, parameters or {}, peers, account.meter
         )
 
     # --- Journal ---

@@ -30,6 +30,8 @@ _VIEW_LATENCY = 45 * MILLISECONDS_PER_MINUTE
 _VIEW_RETENTION, _FUNCTION_RETENTION = 365 * MILLISECONDS_PER_DAY, 7 * MILLISECONDS_PER_DAY
 _DEFAULT_RESULT_LIMIT, _MAX_RESULT_LIMIT = 100, 10_000
 _MAX_TEXT_LENGTH = 100_000
+_CREDITS_PER_STATEMENT = 0.00001
+"""A simulated figure for the cloud services."""
 
 _TEXT_SUFFIXES = (
     "QUERY_ID", "RELEASE_VERSION", "USER_DATABASE_ID", "USER_SCHEMA_ID", "_CAUSE", "_CLOUD", "_HASH", "_MESSAGE",
@@ -40,6 +42,7 @@ _OTHER_TYPES = (
     timestamp("END_TIME"),
     boolean("IS_CLIENT_GENERATED_STATEMENT"),
     ResultColumn("PERCENTAGE_SCANNED_FROM_CACHE", "real"),
+    ResultColumn("CREDITS_USED_CLOUD_SERVICES", "real"),
     ResultColumn("BIND_VALUES", "array"),
 )
 
@@ -175,6 +178,7 @@ def _record(entry: JournalEntry, failed_status: str) -> Record:
         "START_TIME": entry.time,
         "END_TIME": entry.end_time,
         "TOTAL_ELAPSED_TIME": max(entry.end_time - entry.time, 0),
+        "CREDITS_USED_CLOUD_SERVICES": _CREDITS_PER_STATEMENT,
         "IS_CLIENT_GENERATED_STATEMENT": False,
     }
 

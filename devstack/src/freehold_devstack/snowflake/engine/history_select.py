@@ -1,6 +1,6 @@
 """The subset of SELECT that searches the query history.
 
-`SELECT { * | { <column> | COUNT(*) | MIN(<column>) } [AS <alias>] [, …] } FROM <source> [WHERE <condition>]
+`SELECT { * | { <column> | COUNT(*) | { MIN | SUM }(<column>) } [AS <alias>] [, …] } FROM <source> [WHERE <condition>]
 [ORDER BY <column> [ASC | DESC]] [LIMIT <count>]`
 
 A condition has AND, OR, comparisons, [NOT] IN, CONTAINS, LENGTH, UPPER and TO_TIMESTAMP_LTZ(<integer>, <scale>).
@@ -25,6 +25,7 @@ _Expression = Callable[[Record], Any]
 _VIEW = ("SNOWFLAKE", ".", "ACCOUNT_USAGE", ".", "QUERY_HISTORY")
 _FUNCTION = ("INFORMATION_SCHEMA", ".", "QUERY_HISTORY", "(")
 _COMPARISONS = {"=": operator.eq, "<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
+_AGGREGATES: Mapping[str, Callable[[list[Any]], Cell]] = {"MIN": min, "SUM": sum}
 _FUNCTIONS: Mapping[str, tuple[int, Callable[..., Any]]] = {
     "CONTAINS": (2, operator.contains),
     "LENGTH": (1, len),
@@ -43,7 +44,8 @@ class _Item:
     def aggregated(self, records: Sequence[Record]) -> Cell:
         if self.aggregate == "COUNT":
             return len(records)
-        return min((each[self.column] for each in records if each.get(self.column) is not None), default=None)
+        values = [record[self.column] for record in records if record.get(self.column) is not None]
+        return _AGGREGATES[self.aggregate](values) if values else None
 
 
 @dataclass(frozen=True)
@@ -120,10 +122,10 @@ class _Grammar:
     def _item(self) -> _Item:
         if self.parser.accept("COUNT", "(", "*", ")"):
             item = _Item(number("COUNT(*)"), aggregate="COUNT")
-        elif self.parser.accept("MIN", "("):
+        elif aggregate := next((word for word in _AGGREGATES if self.parser.accept(word, "(")), None):
             name = self._column()
             self.parser.expect(")")
-            item = _Item(replace(self.columns[name], name=f"MIN({name})"), name, "MIN")
+            item = _Item(replace(self.columns[name], name=f"{aggregate}({name})"), name, aggregate)
         else:
             name = self._column()
             item = _Item(self.columns[name], name)

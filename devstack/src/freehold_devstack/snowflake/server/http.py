@@ -135,6 +135,7 @@ class DriverApi:
         return next((account for account in self._engine.accounts.values() if account.has_name(name)), None)
 
     def _open_session(self, login: LoginAttempt, account: EmulatedAccount) -> Session:
+        account.catalog.expire_grants(self._engine.now())
         login = account.authenticator.with_actual_method(login)
         proof = account.authenticator.authenticate(login, self._clock())
         session = open_session(login, account, proof, self._sessions.next_id())

@@ -346,13 +346,18 @@ class VerifyOptions(Part):
     Attributes:
         skip: The reason to leave the kind out. It follows "because it", as in "needs a cloud account".
         overrides: Values that replace those of the sample, by manifest name.
+        edits: Everyday edits. A run applies them in order, and then the sample again. Each has its differences from
+            the sample: None removes a field, and `+` after a name appends to a list. A kind with edits is verified
+            by default, so they must work in Standard Edition.
     """
 
     skip: str = ""
     overrides: Mapping[str, object] = field(default_factory=dict)
+    edits: tuple[Mapping[str, object], ...] = ()
 
     def errors(self, declared: Declared, /) -> Iterator[str]:
-        return declared.check_fields("overrides", self.overrides)
+        yield from declared.check_fields("overrides", self.overrides)
+        yield from declared.check_fields("edits", (name.removesuffix("+") for edit in self.edits for name in edit))
 
 
 # --- Parts of an object kind ---

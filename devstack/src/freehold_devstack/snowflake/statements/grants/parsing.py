@@ -16,7 +16,7 @@ from freehold_devstack.snowflake.statements.grants.provided_roles import (
     RevokeProvidedRole,
     parse_provided_role,
 )
-from freehold_devstack.snowflake.statements.grants.roles import GrantRole, RevokeRole
+from freehold_devstack.snowflake.statements.grants.roles import GrantRole, RevokeRole, parse_expiration
 from freehold_devstack.snowflake.statements.grants.targets import (
     APPLICATION,
     DATABASE_ROLE,
@@ -42,7 +42,8 @@ def parse_grant(parser: Parser, types: TypeRegistry) -> Statement:
     if role := _parse_role(parser):
         parser.expect("TO")
         grantee = _parse_role_grantee(parser, role)
-        return GrantRole(role, grantee, _parse_grant_option(parser, grantee))
+        expiration = parse_expiration(parser) if (role.kind, grantee.kind) == (ROLE, USER) else None
+        return GrantRole(role, grantee, _parse_grant_option(parser, grantee), expiration)
     privileges = parse_privileges(parser, types)
     securable = parse_securable(parser, types)
     grantee = _parse_privilege_grantee(parser, "TO")

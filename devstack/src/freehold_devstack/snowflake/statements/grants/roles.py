@@ -1,15 +1,66 @@
-"""GRANT and REVOKE of roles."""
+"""GRANT and REVOKE of roles.
 
+https://docs.snowflake.com/en/sql-reference/sql/grant-role
+"""
+
+import re
 from dataclasses import dataclass
 
 from freehold_devstack.snowflake.catalog.access import SYSTEM_ROLE_GRANTS
-from freehold_devstack.snowflake.catalog.model import Context, StatementForm
+from freehold_devstack.snowflake.catalog.model import (
+    MILLISECONDS_PER_DAY,
+    MILLISECONDS_PER_MINUTE,
+    Context,
+    StatementForm,
+)
 from freehold_devstack.snowflake.catalog.store import PUBLIC, CatalogObject, Grant
 from freehold_devstack.snowflake.sql import errors
+from freehold_devstack.snowflake.sql.conversions import convert
+from freehold_devstack.snowflake.sql.datatypes import DataType
+from freehold_devstack.snowflake.sql.parser import Parser
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
 from freehold_devstack.snowflake.statements.grants import privileges, shares
 from freehold_devstack.snowflake.statements.grants.privileges import USAGE, find_grantor, revocable_grants
 from freehold_devstack.snowflake.statements.grants.targets import DATABASE_ROLE, ROLE, SHARE, Grantee
+
+_UNITS = {"MINUTE": MILLISECONDS_PER_MINUTE, "HOUR": 60 * MILLISECONDS_PER_MINUTE, "DAY": MILLISECONDS_PER_DAY}
+_INTERVAL = re.compile(rf"0*([1-9][0-9]*) +({'|'.join(_UNITS)})S?")
+
+
+@dataclass(frozen=True)
+class Expiration:
+    """{ FOR INTERVAL '<value>' | UNTIL '<value>' } [RESET EXPIRATION]. `keywords` precede the value."""
+
+    keywords: str
+    value: str
+    reset: bool
+
+    def __str__(self) -> str:
+        return f"{self.keywords} '{self.value}'{' RESET EXPIRATION' if self.reset else ''}"
+
+    def end(self, context: Context) -> int:
+        """Return the milliseconds since the Unix epoch. A timestamp without an offset is in the session's time zone.
+
+        Raises:
+            SqlError: The value is invalid, or not in the future.
+        """
+        if self.keywords == "UNTIL":
+            zone = str(context.session_parameter("TIMEZONE").value)
+            end = convert(self.value, DataType("VARCHAR"), DataType("TIMESTAMP_LTZ", (3,)), zone)
+            if not isinstance(end, int) or end <= context.now:
+                raise errors.unnumbered(f"The expiration '{self.value}' of a role grant must be in the future.")
+            return end
+        if not (interval := _INTERVAL.fullmatch(self.value.upper())):
+            raise errors.unnumbered(f"Invalid interval '{self.value}' for a role grant.")
+        return context.now + int(interval[1]) * _UNITS[interval[2]]
+
+
+def parse_expiration(parser: Parser) -> Expiration | None:
+    """Parse the end of GRANT ROLE … TO USER. Return None for a permanent grant."""
+    for keywords in ("FOR INTERVAL", "UNTIL"):
+        if parser.accept(*keywords.split()):
+            return Expiration(keywords, parser.string(), parser.accept("RESET", "EXPIRATION"))
+    return None
 
 
 def _resolve_granted_role(context: Context, role: Grantee, verb: str) -> CatalogObject:
@@ -23,16 +74,18 @@ def _resolve_granted_role(context: Context, role: Grantee, verb: str) -> Catalog
 
 @dataclass(frozen=True)
 class GrantRole:
-    """GRANT { ROLE | DATABASE ROLE } <role> TO <grantee> [WITH GRANT OPTION]."""
+    """GRANT { ROLE | DATABASE ROLE } <role> TO <grantee> [WITH GRANT OPTION | <expiration>]."""
 
     role: Grantee
     grantee: Grantee
     grant_option: bool
+    expiration: Expiration | None = None
 
     @property
     def form(self) -> StatementForm:
         option = " WITH GRANT OPTION" if self.grant_option else ""
-        return StatementForm("GRANT", self.role.kind, self.role.name, f"TO {self.grantee}{option}")
+        expiration = f" {self.expiration}" if self.expiration else ""
+        return StatementForm("GRANT", self.role.kind, self.role.name, f"TO {self.grantee}{option}{expiration}")
 
     def execute(self, context: Context) -> ResultSet:
         if self.role.kind == ROLE and self.role.name == (PUBLIC,):
@@ -46,9 +99,23 @@ class GrantRole:
         if grantor_id is None:
             raise context.insufficient("OWNERSHIP", role)
         self._check(context, role, grantee)
-        grant = Grant(USAGE, role.id, grantee.id, grantor_id, context.now, grant_option=self.grant_option)
-        privileges.add_grant(context, grant)
+        end = self.expiration.end(context) if self.expiration else None
+        grant = Grant(USAGE, role.id, grantee.id, grantor_id, context.now, self.grant_option, expires_on=end)
+        existing = context.catalog.get_grant(grant.key)
+        if existing and self._changes_expiration(existing.expires_on, end):
+            context.catalog.grant(grant)
+        else:
+            privileges.add_grant(context, grant)
         return DONE
+
+    def _changes_expiration(self, old: int | None, new: int | None) -> bool:
+        """Return whether a repeated grant replaces the existing one, and with it its created_on. None is permanent.
+
+        RESET EXPIRATION sets exactly the new value. Without it, the longer grant is assumed to win.
+        """
+        if self.expiration and self.expiration.reset:
+            return old != new
+        return old is not None and (new is None or new > old)
 
     def _check(self, context: Context, role: CatalogObject, grantee: CatalogObject) -> None:
         name, grantee_name = context.format_path(role), context.format_path(grantee)

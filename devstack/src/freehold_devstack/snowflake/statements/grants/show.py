@@ -32,6 +32,7 @@ from freehold_devstack.snowflake.statements.grants.privileges import (
     manages_grants,
 )
 from freehold_devstack.snowflake.statements.grants.provided_roles import (
+    APPLICATION_ROLE,
     GRANTEES,
     ProvidedRole,
     format_role,
@@ -62,7 +63,9 @@ _COMMON_COLUMNS = (
 _ON_COLUMNS = (*_COMMON_COLUMNS, text("granted_by_role_type"))
 _INHERITANCE_COLUMN_NAMES = ("is_inherited", "inherited_from", "inherited_from_database", "inherited_from_schema")
 _NOT_INHERITED: dict[str, Scalar] = {**dict.fromkeys(_INHERITANCE_COLUMN_NAMES, ""), "is_inherited": "false"}
-_TO_USER_COLUMNS = (*_COMMON_COLUMNS[:4], text("role"), *_COMMON_COLUMNS[4:])
+_EXPIRES_ON = timestamp("expires_on")
+"""Its position is assumed, and so is that only the listings with grants of account roles to users have it."""
+_TO_USER_COLUMNS = (*_COMMON_COLUMNS[:4], text("role"), *_COMMON_COLUMNS[4:], _EXPIRES_ON)
 _OF_COLUMNS = (timestamp("created_on"), text("role"), text("granted_to"), text("grantee_name"), text("granted_by"))
 _OF_SHARE_COLUMNS = (timestamp("created_on"), text("share"), *_OF_COLUMNS[2:])
 _FUTURE_COLUMNS = (
@@ -126,6 +129,7 @@ class _GrantRow:
         kind = APPLICATION if is_system_database(self.grantee) else self.grantee.kind.replace(" ", "_")
         return {
             "created_on": self.grant.created_on,
+            "expires_on": self.grant.expires_on,
             "privilege": self.grant.privilege,
             "granted_on": self.granted_on,
             "grant_on": self.granted_on,
@@ -274,20 +278,39 @@ def _by_kind_and_name(row: _GrantRow) -> _SortKey:
     return (row.granted_on, row.name, row.grant.privilege)
 
 
-def _query_grants_to(grantee: Grantee | ProvidedRole) -> Callable[[Context], ResultSet]:
+def _holders(context: Context, grantee: CatalogObject, *, hierarchy: bool) -> list[CatalogObject]:
+    """Return the grantee, and for INCLUDE HIERARCHY its account, database and application roles, and PUBLIC."""
+    catalog = context.catalog
+    found = {grantee.id: grantee}
+    pending = [grantee] if hierarchy else []
+    if hierarchy and (public := catalog.find(ROLE, PUBLIC)):
+        found[public.id] = public
+        pending.append(public)
+    while pending:
+        for grant in catalog.grants_to(pending.pop().id):
+            role = catalog[grant.on]
+            if role.kind in {*ROLE_KINDS, APPLICATION_ROLE} and role.id not in found and catalog.is_live(role):
+                found[role.id] = role
+                pending.append(role)
+    return list(found.values())
+
+
+def _query_grants_to(grantee: Grantee | ProvidedRole, *, hierarchy: bool) -> Callable[[Context], ResultSet]:
     def query(context: Context) -> ResultSet:
         principal = _resolve_principal(context, grantee)
-        return _show_grants_to(context, principal)
+        return _show_grants_to(context, principal, hierarchy=hierarchy)
 
     return query
 
 
-def _show_grants_to(context: Context, grantee: CatalogObject) -> ResultSet:
+def _show_grants_to(context: Context, grantee: CatalogObject, *, hierarchy: bool = False) -> ResultSet:
     catalog = context.catalog
-    owned = catalog.owned_by(grantee.id) if grantee.kind in ROLE_KINDS else []
-    grants = [grant for obj in owned for grant in _ownership_grants(obj)] + catalog.grants_to(grantee.id)
-    grants += _imported_grants_to(context, grantee)
-    grants += filter(is_inherited, catalog.future_grants_to(grantee.id))
+    grants: list[Grant] = []
+    for holder in _holders(context, grantee, hierarchy=hierarchy):
+        owned = catalog.owned_by(holder.id) if holder.kind in ROLE_KINDS else []
+        grants += [grant for obj in owned for grant in _ownership_grants(obj)] + catalog.grants_to(holder.id)
+        grants += _imported_grants_to(context, holder)
+        grants += filter(is_inherited, catalog.future_grants_to(holder.id))
     columns = _with_inheritance(context, _COMMON_COLUMNS)
     rows = _sorted_rows(context, grants, _by_kind_and_name)
     cells = [row.cells() for row in rows]
@@ -335,7 +358,7 @@ def _query_grants_of(role: Grantee | ProvidedRole) -> Callable[[Context], Result
             context, context.catalog.grants_on(principal), lambda row: (row.grantee.kind, row.grantee.name)
         )
         cells = [row.cells() | {"role": row.name, "grantee_name": _format_grantee(context, row)} for row in rows]
-        return _result_from_cells(_OF_COLUMNS, cells)
+        return _result_from_cells((*_OF_COLUMNS, _EXPIRES_ON) if principal.kind == ROLE else _OF_COLUMNS, cells)
 
     return query
 
@@ -378,9 +401,10 @@ def _query_future_grants_in(scope: GrantScope) -> Callable[[Context], ResultSet]
     return query
 
 
-def _query_future_grants_to(role: Grantee) -> Callable[[Context], ResultSet]:
+def _query_future_grants_to(role: Grantee, *, hierarchy: bool) -> Callable[[Context], ResultSet]:
     def query(context: Context) -> ResultSet:
-        grants = context.catalog.future_grants_to(_resolve_principal(context, role).id)
+        holders = _holders(context, _resolve_principal(context, role), hierarchy=hierarchy)
+        grants = [grant for holder in holders for grant in context.catalog.future_grants_to(holder.id)]
         return _result_from_grants(context, _FUTURE_COLUMNS, filterfalse(is_inherited, grants), _future_order)
 
     return query
@@ -393,10 +417,17 @@ def _parse_limit(parser: Parser) -> int | None:
     return parser.integer() if parser.accept("LIMIT") else None
 
 
+def _parse_hierarchy(parser: Parser, grantee: Grantee | ProvidedRole) -> str:
+    """Return " INCLUDE HIERARCHY" if it follows a grantee that supports it, or an empty string."""
+    is_supported = grantee.kind in {*ROLE_KINDS, USER}
+    return " INCLUDE HIERARCHY" if is_supported and parser.accept("INCLUDE", "HIERARCHY") else ""
+
+
 def _parse_grantee_form(parser: Parser) -> tuple[str, Callable[[Context], ResultSet]]:
     if parser.accept("TO"):
         grantee = parse_provided_role(parser) or parse_grantee(parser, ROLE, DATABASE_ROLE, USER, SHARE, APPLICATION)
-        return f"TO {grantee}", _query_grants_to(grantee)
+        hierarchy = _parse_hierarchy(parser, grantee)
+        return f"TO {grantee}{hierarchy}", _query_grants_to(grantee, hierarchy=bool(hierarchy))
     if parser.accept("OF"):
         if provided := parse_provided_role(parser):
             return f"OF {provided}", _query_grants_of(provided)
@@ -415,7 +446,9 @@ def parse_show_future_grants(parser: Parser, types: TypeRegistry) -> Statement:
     """Parse the rest of SHOW FUTURE GRANTS."""
     if parser.expect_one_of("IN", "TO") == "TO":
         role = parse_grantee(parser, ROLE, DATABASE_ROLE)
-        return ShowGrants(f"FUTURE TO {role}", _query_future_grants_to(role), _parse_limit(parser))
+        hierarchy = _parse_hierarchy(parser, role)
+        query = _query_future_grants_to(role, hierarchy=bool(hierarchy))
+        return ShowGrants(f"FUTURE TO {role}{hierarchy}", query, _parse_limit(parser))
     container = types[parser.expect_one_of("DATABASE", "SCHEMA")]
     scope = GrantScope(container, parse_name(parser, container, types))
     return ShowGrants(f"FUTURE {scope}", _query_future_grants_in(scope), _parse_limit(parser))

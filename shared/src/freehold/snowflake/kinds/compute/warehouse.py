@@ -521,5 +521,11 @@ WAREHOUSE = ObjectKind(
     warnings=_warnings,
     imports=ImportOptions(adjust=_imported, is_system=_is_system),
     # The warehouse must suspend itself, even after a run was killed.
-    verify=VerifyOptions(overrides={"warehouseSize": "XSMALL", "autoSuspend": 60, "initiallySuspended": True}),
+    verify=VerifyOptions(
+        overrides={"warehouseSize": "XSMALL", "autoSuspend": 60, "initiallySuspended": True},
+        edits=(
+            {"warehouseSize": "SMALL"},
+            {"autoSuspend": 120, "statementTimeoutInSeconds": 600},
+        ),
+    ),
 )

@@ -237,5 +237,11 @@ DATABASE = ObjectKind(
     rules=(*CONTAINER_RULES, at_most_one("cloneFrom", "dropPublicSchemaOnCreation"), TRANSIENT_RETENTION),
     warnings=telemetry_warnings,
     # Standard Edition allows at most one day.
-    verify=VerifyOptions(overrides={"dataRetentionTimeInDays": 1}),
+    verify=VerifyOptions(
+        overrides={"dataRetentionTimeInDays": 1},
+        edits=(
+            {"dataRetentionTimeInDays": 0, "comment": "Orders"},
+            {"dataRetentionTimeInDays": None},
+        ),
+    ),
 )

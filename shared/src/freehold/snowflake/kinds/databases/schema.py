@@ -123,5 +123,11 @@ SCHEMA = ObjectKind(
     ),
     warnings=telemetry_warnings,
     # With managed access, the new owner in GrantOwnership would have to be granted to the role of the login.
-    verify=VerifyOptions(overrides={"managedAccess": False}),
+    verify=VerifyOptions(
+        overrides={"managedAccess": False},
+        edits=(
+            {"managedAccess": True},
+            {"dataRetentionTimeInDays": 0, "comment": "Unchanged data"},
+        ),
+    ),
 )

@@ -9,7 +9,7 @@ from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
 from freehold.api.text import Names
 from freehold.base.identifiers import InvalidName
-from freehold.snowflake.model.capabilities import GrantImport, ImportOptions
+from freehold.snowflake.model.capabilities import GrantImport, ImportOptions, VerifyOptions
 from freehold.snowflake.model.fields import identifying, prop, ref
 from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.property import set_to
@@ -81,4 +81,5 @@ ACCOUNT_ROLE_ASSIGNMENT = GrantKind(
     ),
     listed_by=("roleName", "roleRef"),
     sql_reference="sql/grant-role",
+    verify=VerifyOptions(edits=({"withGrantOption": True},)),
 )

@@ -129,7 +129,10 @@ GRANT_PRIVILEGES_TO_ACCOUNT_ROLE = GrantKind(
     ),
     sql_reference="sql/grant-privilege",
     # The order of several grants depends on the account's locator, which a recording replaces.
-    verify=VerifyOptions(overrides={"privileges": ["USAGE"]}),
+    verify=VerifyOptions(
+        overrides={"privileges": ["USAGE"]},
+        edits=({"privileges+": ["CREATE TABLE"]},),
+    ),
 )
 
 GRANT_PRIVILEGES_TO_APPLICATION = GrantKind(

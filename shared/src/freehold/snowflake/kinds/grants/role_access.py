@@ -503,5 +503,14 @@ ROLE_ACCESS = GrantKind(
     listed_by=("roleName", "roleRef", "databaseRole", "databaseRoleRef"),
     sql_reference="sql/grant-privilege",
     # The order of several grants depends on the account's locator, which a recording replaces.
-    verify=VerifyOptions(overrides={"warehouses": []}),
+    verify=VerifyOptions(
+        overrides={"warehouses": []},
+        edits=(
+            {"members": {"users": ["LOADER"]}},
+            {},
+            {"warehouses": [{"name": "LOADING", "level": "Use"}]},
+            {},
+            {"schemas": [{"name": "SALES.RAW", "level": "Read"}]},
+        ),
+    ),
 )

@@ -12,7 +12,14 @@ from freehold.snowflake.kinds.loading._format_options import (
     delimiter_errors,
     inapplicable_options,
 )
-from freehold.snowflake.model.capabilities import AlterOptions, Health, ImportOptions, ObjectType, ShowOptions
+from freehold.snowflake.model.capabilities import (
+    AlterOptions,
+    Health,
+    ImportOptions,
+    ObjectType,
+    ShowOptions,
+    VerifyOptions,
+)
 from freehold.snowflake.model.fields import comment
 from freehold.snowflake.model.kind import ObjectKind
 from freehold.snowflake.model.observation import Observation
@@ -52,4 +59,10 @@ FILE_FORMAT = ObjectKind(
     rules=(*IN_SCHEMA_RULES, *FORMAT_RULES),
     validate=delimiter_errors,
     imports=ImportOptions(adjust=lambda _observation, values: inapplicable_options(values)),
+    verify=VerifyOptions(
+        edits=(
+            {"fieldDelimiter": ",", "trimSpace": True},
+            {"skipHeader": None, "nullIf": None},
+        )
+    ),
 )

@@ -34,6 +34,7 @@ from freehold.snowflake.model.capabilities import (
     DropOptions,
     Health,
     ShowOptions,
+    VerifyOptions,
 )
 from freehold.snowflake.model.composite_fields import PropertyGroup
 from freehold.snowflake.model.fields import comment, prop
@@ -126,4 +127,10 @@ INTERNAL_STAGE = ObjectKind(
     adoption=Adoption(check=adoption_check("INTERNAL", "ExternalStage")),
     rules=IN_SCHEMA_RULES,
     validate=format_errors,
+    verify=VerifyOptions(
+        edits=(
+            {"fileFormat": {"options": {"type": "JSON"}}},
+            {"directory": {"enable": False}, "comment": None},
+        )
+    ),
 )

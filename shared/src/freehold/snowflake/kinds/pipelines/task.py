@@ -364,6 +364,13 @@ TASK = ObjectKind(
     validate=_validate,
     warnings=_warnings,
     imports=ImportOptions(adjust=_imported),
-    # Nothing may run on a schedule, even after a run was killed.
-    verify=VerifyOptions(overrides={"suspend": True}),
+    # A run that is killed may leave the task resumed, so it is due only on February 29.
+    verify=VerifyOptions(
+        overrides={"suspend": True, "schedule": "USING CRON 0 3 29 2 * UTC"},
+        edits=(
+            {"suspend": False},
+            {"suspend": False, "sqlStatement": "SELECT 1"},
+            {"schedule": "USING CRON 0 4 29 2 * UTC", "userTaskTimeoutMs": None},
+        ),
+    ),
 )

@@ -15,6 +15,7 @@ from freehold.snowflake.model.capabilities import (
     ImportOptions,
     ObjectType,
     StatusOptions,
+    VerifyOptions,
 )
 from freehold.snowflake.model.fields import comment, object_name
 from freehold.snowflake.model.kind import ObjectKind
@@ -58,4 +59,5 @@ ACCOUNT_ROLE = ObjectKind(
         ),
     ),
     imports=ImportOptions(is_system=lambda row: row["name"] in (*SYSTEM_ROLES, "SNOWFLAKE_LEARNING_ROLE")),
+    verify=VerifyOptions(edits=({"comment": "Reads the orders"},)),
 )

@@ -15,6 +15,7 @@ from freehold.snowflake.model.capabilities import (
     ObjectType,
     ShowOptions,
     StatusOptions,
+    VerifyOptions,
 )
 from freehold.snowflake.model.fields import comment, identifying, object_name, ref
 from freehold.snowflake.model.kind import ObjectKind
@@ -53,4 +54,10 @@ DATABASE_ROLE = ObjectKind(
     alter=AlterOptions(create_or_alter=True),
     drop=DropOptions(blockers=ownership_drop_blockers("DATABASE ROLE")),
     rules=(exactly_one("databaseRef", "databaseName"),),
+    verify=VerifyOptions(
+        edits=(
+            {"comment": "Reads the orders"},
+            {"comment": None},
+        )
+    ),
 )

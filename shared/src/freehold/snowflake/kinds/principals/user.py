@@ -506,5 +506,11 @@ USER = ObjectKind(
     warnings=_warnings,
     imports=ImportOptions(adjust=_imported, omitted=_omitted, is_system=lambda row: row["name"] == "SNOWFLAKE"),
     # Nobody may log in with the sample's key.
-    verify=VerifyOptions(overrides={"disabled": True}),
+    verify=VerifyOptions(
+        overrides={"disabled": True},
+        edits=(
+            {"displayName": "Loader", "parameters": {"TIMEZONE": "Europe/Berlin"}},
+            {"defaultWarehouse": None, "defaultSecondaryRoles": "ALL"},
+        ),
+    ),
 )

@@ -7,6 +7,7 @@ from typing import Literal
 from freehold.api.text import SqlText
 from freehold.base import sql
 from freehold.snowflake.kinds.routines import common
+from freehold.snowflake.model.capabilities import VerifyOptions
 from freehold.snowflake.model.observation import Observation, object_level_parameter
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.steps import FieldDiff, Step
@@ -42,4 +43,10 @@ def _unset_instead_of_off(
     return tuple(unset if each == off else each for each in steps)
 
 
-PROCEDURE_SQL = common.routine_kind(ProcedureSQLSpec, common.SQL, short_name="psql", rewrite=_unset_instead_of_off)
+PROCEDURE_SQL = common.routine_kind(
+    ProcedureSQLSpec,
+    common.SQL,
+    short_name="psql",
+    rewrite=_unset_instead_of_off,
+    verify=VerifyOptions(edits=({"body": "BEGIN\n  RETURN 'open';\nEND;"}, {"executeAs": "OWNER", "comment": None})),
+)

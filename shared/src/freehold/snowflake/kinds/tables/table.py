@@ -46,6 +46,7 @@ from freehold.snowflake.model.capabilities import (
     Query,
     ShowOptions,
     StatusOptions,
+    VerifyOptions,
 )
 from freehold.snowflake.model.fields import (
     Options,
@@ -360,4 +361,13 @@ TABLE = ObjectKind(
     validate=table_errors,
     warnings=table_warnings,
     imports=ImportOptions(omitted=_omitted, queries=_constraints.IMPORT_QUERIES),
+    verify=VerifyOptions(
+        edits=(
+            {"columns+": [{"name": "NOTE", "type": "VARCHAR(100)"}]},
+            {"columns+": [{"name": "NOTE", "type": "VARCHAR(200)", "nullable": False, "comment": "from the customer"}]},
+            {"columns+": [{"name": "REMARK", "type": "VARCHAR(200)", "previousName": "NOTE"}]},
+            {"droppedColumns": ["REMARK"]},
+            {"clusterBy": None, "dataRetentionTimeInDays": None, "comment": None},
+        )
+    ),
 )

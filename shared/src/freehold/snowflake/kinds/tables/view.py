@@ -28,6 +28,7 @@ from freehold.snowflake.model.capabilities import (
     ObjectType,
     Query,
     StatusOptions,
+    VerifyOptions,
 )
 from freehold.snowflake.model.fields import (
     clause,
@@ -213,4 +214,10 @@ VIEW = ObjectKind(
     validate=_validate,
     warnings=_warnings,
     imports=ImportOptions(adjust=_view_columns.imported_columns),
+    verify=VerifyOptions(
+        edits=(
+            {"statement": "SELECT CUSTOMER AS REGION, 'EUR' AS CURRENCY FROM SALES.RAW.ORDERS"},
+            {"secure": True, "comment": None},
+        )
+    ),
 )

@@ -1,0 +1,91 @@
+"""The words that a recording may keep. Any other is hidden, because it may be a name or a value from the account.
+
+A row about an object of the run, or an error, can still quote a user, a host or an inherited setting. A word is kept if
+the run has sent it, or if it is public because Freehold's source has it. That covers the English of Snowflake's errors,
+and every value that the reconciler can recognize.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from functools import cache
+from pathlib import Path
+
+import freehold.snowflake
+from freehold.base import redaction
+from freehold.snowflake.grants.rows import SYSTEM_ROLES
+
+HIDDEN = "HIDDEN"
+
+_PART = re.compile(r"[\w$]+")
+_WORD = re.compile(r"SHA256:[\w+/]{43}=|[\w$]+(?:[-.@+][\w$]+)*")
+"""The fingerprint of a key, or parts that belong together, as in a qualified name, a host or an email address."""
+_NUMBER = re.compile(r"\d+(?:T\d+|Z)?")
+_IP_ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
+_QUOTED = re.compile(r"""((?<!\w)'[^'\n]*'(?!\w)|"[^"\n]*")""")
+_PROSE = re.compile(r'""".*?"""|# [^\n]*', re.DOTALL)
+
+
+class Vocabulary:
+    """The words of one recording.
+
+    Args:
+        sent: The statements of the run.
+        keywords: Further public texts, such as the cells that only Snowflake fills.
+        replacements: The name to write for each name of the login.
+        secrets: Values to mask.
+    """
+
+    def __init__(
+        self, sent: Iterable[str], keywords: Iterable[str], replacements: Mapping[str, str], secrets: Collection[str]
+    ) -> None:
+        own = " ".join((*sent, *replacements.values(), HIDDEN))
+        # Snowflake changes the case of some names.
+        self._own = {word.lower() for word in _words(own)}
+        self._public = _source_words() | _words(" ".join(set(keywords)))
+        self._replacements = {name: value for name, value in replacements.items() if name}
+        names = "|".join(map(re.escape, sorted(self._replacements, key=len, reverse=True)))
+        self._login_names = re.compile(rf"(?<![\w$])(?:{names or '(?!)'})(?![\w$])")
+        self._secrets = secrets
+
+    def value(self, text: str) -> str:
+        """Return a cell without unknown words."""
+        return self._hide(self._without_login(text), self._public)
+
+    def message(self, text: str) -> str:
+        """Return an error without unknown words. Text in quotes is a name or a value, so the run must have sent it."""
+        pieces = _QUOTED.split(self._without_login(text))
+        return "".join(self._hide(piece, () if index % 2 else self._public) for index, piece in enumerate(pieces))
+
+    def _without_login(self, text: str) -> str:
+        text = redaction.redact_secrets(text, self._secrets)
+        return self._login_names.sub(lambda found: self._replacements[found[0]], text)
+
+    def _hide(self, text: str, public: Collection[str]) -> str:
+        return _WORD.sub(lambda found: found[0] if found[0] in public or self._is_own(found[0]) else HIDDEN, text)
+
+    def _is_own(self, word: str) -> bool:
+        if word.lower() in self._own or word.startswith("SHA256:"):
+            return True
+        if "@" in word or _IP_ADDRESS.fullmatch(word):
+            return False
+        return all(part.lower() in self._own or _NUMBER.fullmatch(part) for part in _PART.findall(word))
+
+
+def _words(text: str) -> set[str]:
+    return {*_WORD.findall(text), *_PART.findall(text)}
+
+
+@cache
+def _source_words() -> frozenset[str]:
+    """Return the words of the Snowflake library and of this package.
+
+    The examples in docstrings and comments have likely names, such as ANALYST, so only their English counts.
+    """
+    folders = (Path(freehold.snowflake.__path__[0]), Path(__file__).parent)
+    source = "\n".join(path.read_text(encoding="utf-8") for folder in folders for path in folder.rglob("*.py"))
+    english = {word.lower() for word in set(_PART.findall(source)) if word.isalpha() and not word.isupper()}
+    code = _words(_PROSE.sub(" ", source))
+    # SHOW prints some keywords in title case, such as X-Small.
+    return frozenset({*code, *english, *map(str.title, code | english)}.difference(SYSTEM_ROLES))

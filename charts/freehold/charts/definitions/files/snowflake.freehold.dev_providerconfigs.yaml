@@ -465,7 +465,7 @@ spec:
                     maxLength: 4096
                     minLength: 1
                     type: string
-                    description: Comma-separated list of hosts and domains that bypass the proxy.
+                    description: Comma-separated list of hosts, domains and CIDR ranges that bypass the proxy.
                 required:
                 - host
                 - port

@@ -568,6 +568,14 @@ spec:
                     filter:
                       type: boolean
                       description: Labels a boolean expression as a filter. Drift is not detected.
+                    sampleValues:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Typical values, as strings. Cortex Analyst uses them to write filters.
                     private:
                       type: boolean
                       description: Hides the fact from queries.
@@ -617,6 +625,17 @@ spec:
                     filter:
                       type: boolean
                       description: Labels a boolean expression as a filter. Drift is not detected.
+                    sampleValues:
+                      items:
+                        maxLength: 4096
+                        type: string
+                      maxItems: 100
+                      minItems: 1
+                      type: array
+                      description: Typical values, as strings. Cortex Analyst uses them to write filters.
+                    isEnum:
+                      type: boolean
+                      description: Declares that sampleValues has all possible values.
                     searchServiceName:
                       maxLength: 1024
                       minLength: 1
@@ -812,7 +831,8 @@ spec:
                 maxItems: 500
                 minItems: 1
                 type: array
-                description: Questions with queries that are known to answer them.
+                description: Questions with queries that are known to answer them. One that was added outside Freehold is
+                  removed only with a confirmation. A change that costs data or money requires the freehold.dev/confirm annotation.
             required:
             - name
             - tables

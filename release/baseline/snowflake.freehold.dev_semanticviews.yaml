@@ -94,7 +94,13 @@ spec:
                     comment: {maxLength: 10000, type: string}
                     expression: {maxLength: 65536, minLength: 1, type: string}
                     filter: {type: boolean}
+                    isEnum: {type: boolean}
                     name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                    sampleValues:
+                      items: {maxLength: 4096, type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
                     searchColumn: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                     searchServiceName: {maxLength: 1024, minLength: 1, type: string}
                     searchServiceRef:
@@ -125,6 +131,11 @@ spec:
                     filter: {type: boolean}
                     name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                     private: {type: boolean}
+                    sampleValues:
+                      items: {maxLength: 4096, type: string}
+                      maxItems: 100
+                      minItems: 1
+                      type: array
                     synonyms:
                       items: {maxLength: 4096, minLength: 1, type: string}
                       maxItems: 100

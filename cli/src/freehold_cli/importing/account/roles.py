@@ -56,6 +56,7 @@ class RoleGrants:
         self.listings = GrantReader(reader.query, reader.session.role)
         self.grants_to = _once(self._read_grants_to)
         self._grants_on = _once(self.listings.grants_on)
+        self._members_of = _once(self.listings.members_of)
         self._search = _once(self._search_below)
 
     async def inherits(self, grantee: Principal, roles: Iterable[Principal]) -> bool:
@@ -111,6 +112,20 @@ class RoleGrants:
             if any(each.grant == privilege for each in grants):
                 return True
             latest = {role for each in grants if (role := each.granted_role) and role.parts[:-1] in containers} - seen
-        if not latest:
-            self._raise_if_failed(map(Listing.to, sorted(seen)))
+        if latest:
+            return True
+        below = [Listing.to(grantee) for grantee in sorted(seen)]
+        if any(listing in self.listings.failed for listing in below) and await self._is_above(start, wanted):
+            return True
+        self._raise_if_failed(below)
+        return False
+
+    async def _is_above(self, grantee: Principal, roles: frozenset[Principal]) -> bool:
+        """Walk up from some roles until a grantee is found. This avoids the long listing of a role like SYSADMIN."""
+        seen = set[Principal]()
+        latest = set(roles)
+        while latest and latest.isdisjoint((grantee, PUBLIC)):
+            seen |= latest
+            reads = [partial(self._members_of, role) for role in sorted(latest) if role.is_role]
+            latest = {listed.grantee for members in await run_concurrently(reads) for listed in members} - seen
         return bool(latest)

@@ -35,17 +35,21 @@ def is_provided_grant(listed: ListedGrant) -> bool:
     """Return True for a grant that comes with the account, or with a user's personal database.
 
     An administrator's grant of such an object, as of SNOWFLAKE.USAGE_VIEWER to a team or to PUBLIC, is not one.
+    Neither is a grant on the account's own data to SNOWFLAKE_LEARNING_ROLE, which every user holds.
     """
     grantee = listed.grantee
     grant = listed.grant
     if grantee == PUBLIC:
         return grant in _PUBLIC_GRANTS or _is_provided_object(grant.type, grant.parts)
     if grantee == ACCOUNTADMIN:
-        is_in_system_database = any(map(is_system_database, database_of(grant)))
-        return grant.type == "ACCOUNT" or is_in_system_database or _is_provided_object(grant.type, grant.parts)
+        return grant.type == "ACCOUNT" or _is_on_provided_object(grant)
     if grantee.type == "USER":
         return database_of(grant) == (f"USER${grantee.parts[0]}",)
-    return _is_provided_object(grantee.type, grantee.parts)
+    return _is_provided_object(grantee.type, grantee.parts) and _is_on_provided_object(grant)
+
+
+def _is_on_provided_object(grant: Grant) -> bool:
+    return any(map(is_system_database, database_of(grant))) or _is_provided_object(grant.type, grant.parts)
 
 
 def _is_provided_object(object_type: str, parts: tuple[str, ...]) -> bool:

@@ -222,10 +222,25 @@ def _custom_roles(snapshot: Snapshot) -> list[Securable]:
 # --- Grants ---
 
 
+def _is_by_choice(graph: AccessGraph, listed: ListedGrant) -> bool:
+    """Return True for an administrator's grant, and for Snowflake's grant of an account role that has one.
+
+    PUBLIC holds SNOWFLAKE_LEARNING_ROLE, so a table that is granted to that role is open to every user.
+    """
+    if listed.built_in:
+        return False
+    if not is_provided_grant(listed):
+        return True
+    role = listed.granted_role
+    if role is None or role.type != "ROLE":
+        return False
+    return any(_is_by_choice(graph, inherited) for inherited in graph.grants_to(role))
+
+
 def _public(snapshot: Snapshot) -> Finding:
     objects, rows = _index_objects(snapshot), Rows()
     grants = snapshot.graph.grants_to(PUBLIC)
-    by_choice = (listed for listed in grants if not (listed.built_in or is_provided_grant(listed)))
+    by_choice = (listed for listed in grants if _is_by_choice(snapshot.graph, listed))
     for listed, privileges in _by_securable(by_choice):
         name = listed.granted_role or objects.get(listed.grant.object, listed.object_name)
         rows.append((privileges, listed.object_type, name))

@@ -107,3 +107,14 @@ def test_report_with_the_read_only_role_is_complete(edition: Edition, tmp_path: 
     assert not re.search("not known|incomplete|warning|SECURITYADMIN", result.output)
     assert re.search(r"Grants to PUBLIC +0\n", result.stdout), result.stdout
     assert result.stdout.count("granted directly to users") == 1
+
+
+def test_report_names_the_learning_role_once_it_opens_data_to_public(tmp_path: Path) -> None:
+    estate = installed(
+        "STANDARD",
+        "GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R",
+        "GRANT USAGE ON DATABASE LOGISTICS TO ROLE SNOWFLAKE_LEARNING_ROLE",
+        ci_job=False,
+    )
+    result = run_cli(estate, "report", "--output=json", f"--out={tmp_path / 'report.json'}", has_cluster=False)
+    assert re.search(r"Grants to PUBLIC +1\n", result.stdout), result.output

@@ -107,7 +107,7 @@ def _recording(path: Path | None, recorder: Recorder, report: Report) -> Iterato
         # The exit of a command has the error that was printed as its cause.
         failure = error.__cause__ if isinstance(error, typer.Exit) else error
         # A run that was declined, or whose prefix is in use, must not replace the recording of an earlier one.
-        is_refused = failure is None
+        is_refused = failure is None or isinstance(failure, typer.Abort)
         raise
     finally:
         if not is_refused:

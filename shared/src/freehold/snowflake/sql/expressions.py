@@ -66,7 +66,9 @@ _EXPANSIONS = {
 
 @dataclass(frozen=True, slots=True)
 class Outline:
-    """An expression without the spellings that compilation changes. Equal outlines mean the same expression.
+    """An expression without the spellings that compilation changes.
+
+    Snowflake adds parentheses, so all are left out. `(A + B) * C` therefore has the same outline as `A + B * C`.
 
     Attributes:
         tokens: The tokens without casts and parentheses.

@@ -105,7 +105,7 @@ class RoleSearch:
         """List the role's privileges and members, if `spec.undeclared` has one of the actions for them.
 
         Freehold's own users and roles do not count as members, because revoking the role could lock it out.
-        Neither does ACCOUNTADMIN, which gains nothing from a role, and which by default no resource may name.
+        Neither does ACCOUNTADMIN: it can grant itself any role, and by default no resource may declare it as a member.
         """
         spec = self.spec
         login = self.login

@@ -681,7 +681,8 @@ def _after_create(inputs: ReconcileInput, all_fields: frozenset[str]) -> Reconci
     """Return the input for the decision after a CREATE.
 
     No difference on a new object is drift, so all fields count as changed. Those that CREATE cannot set still
-    need an ALTER.
+    need an ALTER. The values that CREATE has sent count as tracked; otherwise the edited default of a column would
+    still look like an edit after the recreation that applied it.
     """
     unsent = diff.fields_not_in_create(inputs.kind, inputs.spec)
     tracked = {*inputs.tracked, *inputs.changed}

@@ -7,7 +7,8 @@ from collections.abc import Awaitable, Callable, Sequence
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.catalog.prerequisites import Prerequisite
-from freehold.snowflake.client.errors import ErrorClass, SnowflakeError
+from freehold.snowflake.client.error_codes import ErrorClass
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.requirements import Requirement
 

@@ -85,7 +85,7 @@ def find_prerequisites(resources: Iterable[Object], declared: Mapping[Key, Objec
 
     References are resolved in `declared`. A prerequisite that depends on a reference to another resource is omitted.
     """
-    found = []
+    found: list[Prerequisite] = []
     for resource in resources:
         if resource.kind in CUSTOM_KINDS:
             found += _of_custom_kind(resource.key)

@@ -9,6 +9,7 @@ from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 import pytest
 from typer.testing import CliRunner, Result
@@ -43,7 +44,7 @@ INHERITED_SETTINGS = (
 """These show up in listings of the run's own objects."""
 
 
-def engine_for(login: SessionInfo, *statements: str, **seed: object) -> Engine:
+def engine_for(login: SessionInfo, *statements: str, **seed: Any) -> Engine:
     role = (
         f"CREATE ROLE {login.role}",
         f"GRANT ROLE ACCOUNTADMIN TO ROLE {login.role}",

@@ -364,6 +364,7 @@ TERMINAL_ERRORS = (
     KnownError((91361,), "an Iceberg table requires column definitions"),
     KnownError((91385, 91386), "Iceberg tables do not support the data type"),
     KnownError((93037, 512023), "the version limit is reached", "Drop a version."),
+    KnownError((3030,), "the share of the database is no longer available"),
     KnownError((93079,), "the application is no longer available"),
     KnownError((93200, 393925), "the external volume's location is invalid", unconfirmed=True),
     KnownError((99207,), "PARTITION BY and CLUSTER BY are mutually exclusive"),

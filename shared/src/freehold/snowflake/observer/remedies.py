@@ -171,7 +171,9 @@ def _reserved_field_remedy(kind: Kind, statement: Sql) -> Remedy:
     requirements = field_requirements(kind.spec)
     for field in kind.fields:
         is_reserved = requirements.get(field.attribute) == BY_ACCOUNTADMIN
-        if is_reserved and re.search(rf" {field.property.sql or field.name.upper()} (=|TO )", statement.text):
+        keyword = field.property.sql or field.name.upper()
+        is_set = f" {keyword} =" in statement.text or f" {keyword} TO " in statement.text
+        if is_reserved and is_set:
             return system_role_remedy(f"Only ACCOUNTADMIN can set spec.{field.name}.")
     return ""
 

@@ -254,14 +254,15 @@ VIEW_CASES = [
         {"statement": "SELECT 1 AS A"},
         {"is_secure": "true", "change_tracking": "ON", "comment": "theirs"},
         [{"name": "ID", "type": "DATE", "comment": "theirs"}],
-        "also set secure, columns, changeTracking, comment in the spec",
+        "also set secure, columns, changeTracking, comment in the spec; "
+        "a recreation loses the current secure, columns, changeTracking, comment",
     ),
     (
         "hidden columns may have comments",
         {"statement": "SELECT 1 AS A"},
         {},
         None,
-        "also set columns in the spec",
+        "also set columns in the spec; a recreation loses the current columns",
     ),
 ]
 

@@ -26,9 +26,8 @@ _FUNCTIONS = frozenset({
     "UPPER", "UUID_STRING", "YEAR",
 })  # fmt: skip
 """Built-in functions that take no name of an object. A user-defined function cannot hide a built-in one."""
-_BEFORE_PARENTHESES = _FUNCTIONS | {
-    # Operators
-    "AND", "BETWEEN", "CASE", "ELSE", "IN", "NOT", "OR", "THEN", "WHEN",
+_OPERATORS = frozenset({"AND", "BETWEEN", "CASE", "ELSE", "IN", "NOT", "OR", "THEN", "WHEN"})
+_BEFORE_PARENTHESES = _FUNCTIONS | _OPERATORS | {
     # Data types
     "BINARY", "CHAR", "DECIMAL", "NUMBER", "NUMERIC", "STRING", "TEXT", "TIME", "TIMESTAMP", "TIMESTAMP_LTZ",
     "TIMESTAMP_NTZ", "TIMESTAMP_TZ", "VARCHAR",
@@ -64,19 +63,27 @@ _EXPANSIONS = {
 """The functions that DESCRIBE TABLE is known to show as others."""
 
 
+_Term = tuple[str, ...]
+"""The tokens of one operator or one operand. A call, a path and an expression in parentheses are one operand."""
+
+_PATH_SEPARATORS = (".", ":")
+
+
 @dataclass(frozen=True, slots=True)
 class Outline:
     """An expression without the spellings that compilation changes.
 
-    Snowflake adds parentheses, so all are left out. `(A + B) * C` therefore has the same outline as `A + B * C`.
+    Snowflake adds parentheses. Those around the whole expression, a whole argument or one operand are left out. All
+    others stay, because `(A + B) * C` is not `A + B * C`.
 
     Attributes:
-        tokens: The tokens without casts and parentheses.
-        casts: The sorted types of the casts.
+        tokens: The tokens without casts and these parentheses.
+        casts: The type of each cast, sorted. It is followed by the operand if that needs parentheses, because
+            `(A / B)::INT` is not `A / B::INT`.
     """
 
     tokens: tuple[str, ...]
-    casts: tuple[str, ...]
+    casts: tuple[tuple[str, ...], ...]
 
     def is_shown_as(self, shown: Outline) -> bool:
         """Return True if `shown` differs at most by more casts. Snowflake writes out the implicit ones."""
@@ -86,7 +93,8 @@ class Outline:
 def outline(text: str) -> Outline:
     """Return the outline of an expression."""
     tokens = [part for token in canonical_tokens(text) for part in _EXPANSIONS.get(token, (token,))]
-    kept: list[str] = []
+    # The terms of the whole expression, and of each parenthesis that is open.
+    levels: list[list[_Term]] = [[]]
     casts = []
     position = 0
     while position < len(tokens):
@@ -96,13 +104,61 @@ def outline(text: str) -> Outline:
             continue
         if word == "AS" or tokens[position - 2 : position] == [":", ":"]:
             end = _end_of_type(tokens, position)
-            data_type = datatypes.parse_observed("".join(tokens[position:end]))
-            # Only the scale of a number changes a value that fits.
-            casts.append(str(data_type) if data_type.base == "NUMBER" else data_type.base)
+            operand = _as_operand(levels[-1] if word == "AS" else levels[-1][-1:])
+            casts.append(_describe_cast("".join(tokens[position:end]), operand))
             position = end
-        elif word not in ("CAST", "(", ")"):
-            kept.append(word)
-    return Outline(tuple(kept), tuple(sorted(casts)))
+        else:
+            _add_token(levels, word)
+    return Outline(tuple(token for terms in levels for token in _join_arguments(terms)), tuple(sorted(casts)))
+
+
+def _describe_cast(type_text: str, operand: _Term) -> tuple[str, ...]:
+    data_type = datatypes.parse_observed(type_text)
+    # Only the scale of a number changes a value that fits.
+    name = str(data_type) if data_type.base == "NUMBER" else data_type.base
+    return (name, *operand) if _is_parenthesized(operand) else (name,)
+
+
+def _add_token(levels: list[list[_Term]], word: str) -> None:
+    terms = levels[-1]
+    if word == "(":
+        levels.append([])
+    elif word == ")" and len(levels) > 1:
+        levels.pop()
+        _add_parenthesized(levels[-1], terms)
+    elif terms and (word in _PATH_SEPARATORS or terms[-1][-1] in _PATH_SEPARATORS):
+        terms[-1] += (word,)
+    else:
+        terms.append((word,))
+
+
+def _add_parenthesized(terms: list[_Term], inner: Sequence[_Term]) -> None:
+    """Add the contents of a pair of parentheses to the terms before it. CURRENT_DATE() is CURRENT_DATE."""
+    if not inner:
+        return
+    before = terms[-1][-1] if terms else "("
+    if before == "CAST":
+        terms[-1] = _as_operand(inner)
+    elif (is_word(before) or before.startswith('"')) and before not in _OPERATORS:
+        terms[-1] += ("(", *_join_arguments(inner), ")")
+    else:
+        terms.append(_as_operand(inner))
+
+
+def _as_operand(terms: Sequence[_Term]) -> _Term:
+    return terms[0] if len(terms) == 1 else ("(", *_join_arguments(terms), ")")
+
+
+def _is_parenthesized(term: _Term) -> bool:
+    return (term[0], term[-1]) == ("(", ")")
+
+
+def _join_arguments(terms: Sequence[_Term]) -> Iterator[str]:
+    """Yield the tokens of a list of expressions, without the parentheses around a whole one."""
+    comma = (",",)
+    for before, term, following in zip((comma, *terms), terms, (*terms[1:], comma), strict=False):
+        is_whole = before == following == comma
+        yield from term[1:-1] if is_whole and _is_parenthesized(term) else term
 
 
 def _end_of_type(tokens: Sequence[str], start: int) -> int:
@@ -130,5 +186,11 @@ def may_expand_to(declared: str, shown: str) -> bool:
 def _calls(tokens: Sequence[str]) -> Iterator[str]:
     """Yield the name of each function that is called. Casts and their types are not calls."""
     for before, name, following in zip(("", *tokens), tokens, tokens[1:], strict=False):
-        if following == "(" and is_word(name) and name != "CAST" and before not in ("AS", ":"):
+        if (
+            following == "("
+            and is_word(name)
+            and name != "CAST"
+            and name not in _OPERATORS
+            and before not in ("AS", ":")
+        ):
             yield name

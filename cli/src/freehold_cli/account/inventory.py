@@ -20,7 +20,7 @@ from freehold.base.sql import Sql
 from freehold.base.text import format_names
 from freehold.snowflake.access.listed_grant import ListedGrant
 from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import STATEMENT_TIMED_OUT, SnowflakeError
+from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, STATEMENT_TIMED_OUT, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT, ShowScope
 from freehold.snowflake.grants import entries
 from freehold.snowflake.grants.grant import CONTAINER_TYPES
@@ -187,7 +187,7 @@ class Inventory:
         gap = Gap.of(_describe(listed, within), error)
         if await self._may_list_parts(listed, within, error):
             return await self._split(listed, within, gap)
-        if error.error_class is ErrorClass.UNSUPPORTED or is_withdrawn(error):
+        if error.number in FEATURE_ABSENT_NUMBERS or is_withdrawn(error):
             # The edition lacks the type, or the database is empty.
             return _Listing()
         if is_refusal(error) and within and await self._is_foreign_or_dropped(within):

@@ -7,8 +7,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.catalog.prerequisites import Prerequisite
-from freehold.snowflake.client.error_codes import ErrorClass
-from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.requirements import Requirement
 
@@ -55,7 +54,7 @@ async def _is_standard_edition(query: Query) -> bool:
     try:
         await query(_NEEDS_ENTERPRISE)
     except SnowflakeError as error:
-        if error.error_class is not ErrorClass.UNSUPPORTED:
+        if error.number not in FEATURE_ABSENT_NUMBERS:
             raise
         return True
     return False

@@ -14,7 +14,7 @@ from pydantic import ValidationError
 from freehold.base.identity import Binding, Name, namespace_class_of
 from freehold.base.sql import Sql
 from freehold.snowflake.access.listed_grant import Principal
-from freehold.snowflake.client.errors import UNSUPPORTED_FEATURE, SnowflakeError
+from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, SnowflakeError
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import BindingSearch, FoundBinding
 from freehold.snowflake.model.kind import Kind
@@ -167,7 +167,7 @@ class BindingImporter:
                 # The query has named the Information Schema of a dropped database.
                 remaining = [schema for schema in lookup.schemas if schema[:1] != (lookup.database,)]
                 return await self._look_up(replace(lookup, schemas=remaining)) if remaining else ImportResult()
-            return ImportResult() if error.number == UNSUPPORTED_FEATURE else ImportResult(not_visible=(gap,))
+            return ImportResult() if error.number in FEATURE_ABSENT_NUMBERS else ImportResult(not_visible=(gap,))
         except PARSE_ERRORS:
             return ImportResult(skipped=(Skipped(source, "a row is not recognized", is_failure=True),))
 

@@ -16,8 +16,11 @@ from freehold.snowflake.sql.remedies import account_grant_remedy
 
 STATEMENT_TIMED_OUT = 630
 
-UNSUPPORTED_FEATURE = 2
-"""The edition of the account lacks the feature that a statement names."""
+FEATURE_ABSENT_NUMBERS = frozenset({2, 3078, 391404})
+"""Errors for a feature that the edition lacks, that is not enabled, or that a trial account lacks.
+
+Only these prove that an account has no objects of a type. Other errors with SQLSTATE 0A000 can have any cause.
+"""
 
 OUTCOME_UNKNOWN_NUMBERS = frozenset({603, 604, STATEMENT_TIMED_OUT})
 """Errors after which the statement may still have run: internal error, canceled and timed out."""

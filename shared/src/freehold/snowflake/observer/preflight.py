@@ -14,7 +14,7 @@ from freehold.base.identifiers import quote
 from freehold.base.text import format_names
 from freehold.claims.model import ClonePeriod
 from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS, ErrorClass
-from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
+from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, LoginFailed, SnowflakeError
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.grants.object_scope import ObjectScope
 from freehold.snowflake.kinds.registry import KINDS
@@ -39,8 +39,6 @@ from freehold.snowflake.sql.securables import SECURABLES
 _CONTAINER_KINDS = ("Database", "Schema")
 _PARENT_MAX_AGE_SECONDS = 60.0
 
-_FEATURE_ABSENT_NUMBERS = frozenset({2, 3078, 391404})
-"""Errors for a feature that is unsupported, not enabled, or unavailable in a trial account."""
 _UNKNOWN_TYPE = "Object type or Class '"
 """Start of the message for a word that is not an object type in the account."""
 _LASTING_ERRORS = frozenset({ErrorClass.TERMINAL, ErrorClass.SYNTAX, ErrorClass.UNSUPPORTED, ErrorClass.UNKNOWN})
@@ -261,7 +259,7 @@ async def run_listings(observer: Observer, listings: Sequence[Listing]) -> list[
 
 def _proves_type_absent(error: SnowflakeError) -> bool:
     """Return True if the error of a SHOW says that the account does not have the object type."""
-    return error.number in _FEATURE_ABSENT_NUMBERS or _UNKNOWN_TYPE in error.message
+    return error.number in FEATURE_ABSENT_NUMBERS or _UNKNOWN_TYPE in error.message
 
 
 async def find_drop_blocker(

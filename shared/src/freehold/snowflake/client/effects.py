@@ -60,11 +60,15 @@ class Renamed:
 
 @dataclass(frozen=True, slots=True)
 class Dropped:
-    """An object is dropped, or an attachment is removed. `diffs` are the reasons for a recreation, if one follows."""
+    """An object is dropped, or an attachment is removed.
+
+    If a recreation follows, `diffs` are its reasons, and `not_shown` are the properties that it may lose unnoticed.
+    """
 
     kind: Kind
     target: Target
     diffs: tuple[FieldDiff, ...] = ()
+    not_shown: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -187,8 +187,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     unsafe_spec_changes = _unsafe_diffs(spec_changes)
     to_confirm = unsafe_spec_changes or _unsafe_diffs(diffs)
     has_cause_to_recreate = bool(to_confirm or health_error)
-    if has_cause_to_recreate and (refusal := _recreation_refusal(subject, observed)):
-        subject = replace(subject, recreation_blocker=refusal)
+    if has_cause_to_recreate:
+        blocker = _recreation_refusal(subject, observed) or subject.recreation_blocker
+        subject = replace(subject, recreation_blocker=blocker, not_shown=find_values_not_shown(subject, observed))
     is_confirmed = has_cause_to_recreate and subject.tokens.confirms(
         subject.claim, _recreation_hashes(subject, to_confirm)
     )
@@ -233,14 +234,17 @@ def _decide_update(
         )
     left = tuple(difference for difference in diffs if difference not in to_apply)
     # CREATE OR ALTER would also overwrite the drift that is only reported, and may reset unknown properties.
-    may_redefine = not (left or subject.unknown_properties or _may_have_values_not_shown(subject, observed))
+    may_redefine = not (left or subject.unknown_properties or find_values_not_shown(subject, observed))
     return Update(diffs=to_apply, drift=drift, left=left, may_redefine=may_redefine)
 
 
-def _may_have_values_not_shown(subject: ReconcileInput, observed: Observation) -> bool:
-    """Return True if the creator of an adopted object may have set a property that Snowflake never shows."""
+def find_values_not_shown(subject: ReconcileInput, observed: Observation) -> tuple[str, ...]:
+    """Return the properties that the creator of an adopted object may have set, and that Snowflake never shows.
+
+    CREATE OR ALTER or a recreation would lose them. Most objects have none, so they are named but need no token.
+    """
     is_adopted = subject.ownership is not None and subject.ownership.origin == "adopted"
-    return is_adopted and bool(find_not_shown(subject.kind, subject.spec, observed, subject.tracked))
+    return tuple(find_not_shown(subject.kind, subject.spec, observed, subject.tracked)) if is_adopted else ()
 
 
 def _decide_without_update(
@@ -642,7 +646,7 @@ def _decide_recreate(
     if subject.recreation_blocker:
         refusal = validation.format_blocked_recreation(subject.recreation_blocker)
         return Blocked(Reason.IMMUTABLE_FIELD, f"{subject}: {format_diffs(unsafe) or health_error}.", remedy=refusal)
-    return blocked_in_flight(subject) if subject.in_flight else Recreate(unsafe)
+    return blocked_in_flight(subject) if subject.in_flight else Recreate(unsafe, subject.not_shown)
 
 
 def _block_unsafe_changes(subject: ReconcileInput, rejected: tuple[FieldDiff, ...]) -> Blocked:
@@ -675,9 +679,13 @@ def _request_recreation(
     if subject.recreation_blocker:
         refusal = validation.format_blocked_recreation(subject.recreation_blocker)
         return Blocked(reason, message, remedy=" ".join((*alternatives, refusal)))
-    request = validation.format_recreation_request(subject.kind, subject.dependents, subject.unknown_properties)
+    request = validation.format_recreation_request(subject.kind, subject.dependents, _lost_properties(subject))
     remedy = " ".join((*alternatives, request))
     return subject.tokens.request(subject.claim, _recreation_hashes(subject, unsafe), reason, message, remedy)
+
+
+def _lost_properties(subject: ReconcileInput) -> list[str]:
+    return sorted({*subject.unknown_properties, *subject.not_shown})
 
 
 def _with_recreation_remedy(subject: ReconcileInput, diffs: tuple[FieldDiff, ...]) -> tuple[FieldDiff, ...]:
@@ -694,7 +702,7 @@ def _with_recreation_remedy(subject: ReconcileInput, diffs: tuple[FieldDiff, ...
         remedy += f", which is blocked: {subject.recreation_blocker.removesuffix('.')}"
     else:
         token = str(subject.tokens.issue(subject.claim, _recreation_hashes(subject, _unsafe_diffs(diffs))))
-        cost = validation.format_recreation_cost(subject.kind, subject.dependents, subject.unknown_properties)
+        cost = validation.format_recreation_cost(subject.kind, subject.dependents, _lost_properties(subject))
         remedy += f", and then {cost}; to confirm that, set the annotation {CONFIRM}={token}"
     last = immutable[-1]
     with_remedy = replace(last, remedy=remedy, offered_token=token)

@@ -109,6 +109,7 @@ class ReconcileInput:
         dependents: The objects that the pending changes would harm. Empty until they are looked up.
         recreation_blocker: The reason that a recreation would be refused, with its remedy. None until it is looked up.
         unknown_properties: The properties of the object that no field manages, and whose values are not harmless.
+        not_shown: The result of `find_values_not_shown`. Empty unless there is a cause for a recreation.
         restored: The claim was restored for this resource, which has not applied its spec in this cluster yet.
         is_suspended_for_change: A claim records that Freehold has suspended the object, and has yet to resume it.
         credential_lockouts: The lock-outs of a token, which no diff shows.
@@ -147,6 +148,7 @@ class ReconcileInput:
     dependents: FoundDependents = field(default_factory=dict)
     recreation_blocker: str | None = None
     unknown_properties: tuple[str, ...] = ()
+    not_shown: tuple[str, ...] = ()
     restored: bool = False
     is_suspended_for_change: bool = False
     credential_lockouts: tuple[Lockout, ...] = ()
@@ -212,6 +214,7 @@ class Recreate:
     """Drop the object, unless that is blocked, and create it again. The user has confirmed this."""
 
     diffs: tuple[FieldDiff, ...]
+    not_shown: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -422,7 +422,8 @@ async def _send_removal(
         await client.execute(kind.build_create(target, reverted), Created(kind, target, reverted, client.role))
     else:
         statement = kind.build_drop(target, observed.row, force=managed.force_destroy)
-        await client.execute(statement, Dropped(kind, target, recreate.diffs if recreate else ()))
+        dropped = Dropped(kind, target, recreate.diffs, recreate.not_shown) if recreate else Dropped(kind, target)
+        await client.execute(statement, dropped)
 
 
 async def begin_drop(

@@ -60,7 +60,7 @@ async def replace_object(
                 await handle.record_failed_attempt(previous_attempt)
                 return current
             with client.explain_owner_errors(observed):
-                await client.execute(statement, Dropped(client.kind, client.target, recreate.diffs))
+                await client.execute(statement, Dropped(client.kind, client.target, recreate.diffs, recreate.not_shown))
         except (ReconcileError, SnowflakeError) as error:
             if isinstance(error, SnowflakeError) and not error.outcome_known:
                 raise

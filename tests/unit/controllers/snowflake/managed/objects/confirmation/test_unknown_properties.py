@@ -108,6 +108,7 @@ async def test_storage_location_with_an_unknown_key_is_added_again_only_with_a_c
 
 
 DIRECTORY = {"enable": True, "autoRefresh": True}
+EXTERNAL_TABLE = {"location": "@D.PUBLIC.S", "fileFormat": "TYPE = CSV"}
 
 
 async def test_field_that_snowflake_never_shows_needs_no_confirmation(estate: Estate) -> None:
@@ -115,6 +116,27 @@ async def test_field_that_snowflake_never_shows_needs_no_confirmation(estate: Es
     (statement,) = await estate.reconcile(estate.edit(key, directory=DIRECTORY))
     assert statement.startswith("CREATE OR ALTER")
     assert unknown(estate, key) is None
+
+
+@pytest.mark.slow
+async def test_plan_has_a_note_on_a_field_that_snowflake_never_shows(estate: Estate) -> None:
+    key = await adopt(estate, "ExternalStage", "CREATE STAGE D.PUBLIC.X URL = 's3://b/'", url="s3://b/")
+    (redefined,) = await estate.plan({key: {**ADOPTED, "url": "s3://b/", "directory": DIRECTORY}})
+    (altered,) = await estate.plan({key: {**ADOPTED, "url": "s3://b/", "comment": "Landing zone"}})
+    assert ["encryption" in note for note in redefined.notes] == [True]
+    assert altered.notes == ()
+
+
+@pytest.mark.slow
+async def test_recreation_names_a_field_that_snowflake_never_shows(estate: Estate) -> None:
+    estate.sql("CREATE STAGE D.PUBLIC.S URL = 's3://b/'", "R")
+    create = "CREATE EXTERNAL TABLE D.PUBLIC.X LOCATION = @D.PUBLIC.S FILE_FORMAT = (TYPE = CSV) PATTERN = '.*csv'"
+    key = await adopt(estate, "ExternalTable", create, **EXTERNAL_TABLE)
+    assert await estate.reconcile(estate.edit(key, location="@D.PUBLIC.S/new/")) == []
+    assert "pattern" in estate.sync_error(key)
+    (entry,) = await estate.plan({key: estate.stored(estate.confirm(key))["spec"]})
+    assert entry.statements
+    assert sum("pattern" in note for note in entry.notes) == 1
 
 
 async def test_edit_of_an_adopted_semantic_view_needs_no_confirmation(estate: Estate) -> None:

@@ -7,12 +7,15 @@ from collections.abc import Awaitable, Callable, Sequence
 from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.catalog.prerequisites import Prerequisite
+from freehold.snowflake.client.client import inherited_roles
 from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.requirements import Requirement
+from freehold_cli.account.gaps import is_refusal
 
 Query = Callable[[Sql], Awaitable[Sequence[Row]]]
 
+_EDITIONS = frozenset({Requirement.ENTERPRISE, Requirement.BUSINESS_CRITICAL})
 _CURRENT_WAREHOUSE = sql.keywords("SELECT CURRENT_WAREHOUSE() AS WAREHOUSE_NAME")
 _NEEDS_ENTERPRISE = sql.keywords("SHOW MASKING POLICIES LIKE 'FREEHOLD' IN ACCOUNT")
 
@@ -22,8 +25,8 @@ async def without_provided(
 ) -> list[Prerequisite]:
     """Remove the role, warehouse and edition that a login has. Privileges and chart values are left to the caller.
 
-    `role` and `warehouse` are those of the ProviderConfig. Business Critical Edition always remains, because only an
-    administrator of the organization can read the edition.
+    `role` and `warehouse` are those of the ProviderConfig. Only what is known to be missing remains. Business Critical
+    Edition therefore remains only in Standard Edition: no query of this login tells the higher editions apart.
 
     Raises:
         SnowflakeError: A query has failed.
@@ -32,17 +35,30 @@ async def without_provided(
     provided = set()
     if Requirement.WAREHOUSE in asked and (warehouse or await _has_default_warehouse(query)):
         provided.add(Requirement.WAREHOUSE)
-    if Requirement.ENTERPRISE in asked and not await _is_standard_edition(query):
-        provided.add(Requirement.ENTERPRISE)
+    if asked & _EDITIONS and not await _is_standard_edition(query):
+        provided |= _EDITIONS
+    acting = {need: need.use_role or role for need in prerequisites if need.requirement is Requirement.ACCOUNTADMIN}
+    administrators = {name for name in sorted(set(acting.values())) if await _may_be_accountadmin(query, name)}
     return [
-        prerequisite
-        for prerequisite in prerequisites
-        if prerequisite.requirement not in provided and not _acts_as_accountadmin(prerequisite, role)
+        need for need in prerequisites if need.requirement not in provided and acting.get(need) not in administrators
     ]
 
 
-def _acts_as_accountadmin(prerequisite: Prerequisite, role: str) -> bool:
-    return prerequisite.requirement is Requirement.ACCOUNTADMIN and (prerequisite.use_role or role) == "ACCOUNTADMIN"
+async def _may_be_accountadmin(query: Query, role: str) -> bool:
+    """Return True if a role is ACCOUNTADMIN or inherits it, or if its grants are hidden from the login."""
+    pending = [role]
+    seen = {role}
+    while pending and "ACCOUNTADMIN" not in seen:
+        try:
+            grants = await query(sql.sql("SHOW GRANTS TO ROLE {role}", role=sql.identifier(pending.pop(0))))
+        except SnowflakeError as error:
+            if not is_refusal(error):
+                raise
+            return True
+        inherited = inherited_roles(grants)
+        pending += sorted(inherited - seen)
+        seen |= inherited
+    return "ACCOUNTADMIN" in seen
 
 
 async def _has_default_warehouse(query: Query) -> bool:

@@ -42,7 +42,7 @@ _REMEDIES = {
     Requirement.WAREHOUSE: "Set spec.warehouse in the ProviderConfig, and grant USAGE on that warehouse to the role.",
     Requirement.ENTERPRISE: _EDITION_REMEDY,
     Requirement.BUSINESS_CRITICAL: _EDITION_REMEDY,
-    Requirement.CHART_VALUE: "Add it with `helm upgrade`, and repeat the entries that a list already has.",
+    Requirement.CHART_VALUE: "If it is not set, add it with `helm upgrade`, and repeat the other entries of a list.",
 }
 
 

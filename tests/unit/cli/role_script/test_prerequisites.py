@@ -95,6 +95,32 @@ def test_plan_lists_only_the_missing_prerequisites(
 
 
 @pytest.mark.slow
+def test_inherited_accountadmin_is_not_missing(monkeypatch: pytest.MonkeyPatch) -> None:
+    rig = account(monkeypatch, "ENTERPRISE", "RESOLVE ALL")
+    for statement in ("CREATE ROLE MIDDLE", "GRANT ROLE ACCOUNTADMIN TO ROLE MIDDLE", "GRANT ROLE MIDDLE TO ROLE R"):
+        rig.sql(statement)
+    assert planned(MONITORED) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("edition", "is_missing"), [("STANDARD", True), ("BUSINESS_CRITICAL", False)])
+def test_business_critical_is_missing_only_if_that_is_known(
+    monkeypatch: pytest.MonkeyPatch, edition: str, *, is_missing: bool
+) -> None:
+    account(monkeypatch, edition, "RESOLVE ALL, CREATE FAILOVER GROUP")
+    group = manifest("FailoverGroup", "G", objectTypes=["ROLES"], allowedAccounts=["ORG.OTHER"])
+    assert (("Business Critical Edition", "FailoverGroup") in planned([group])) == is_missing
+
+
+@pytest.mark.slow
+def test_plan_lists_the_chart_values_of_a_new_object(monkeypatch: pytest.MonkeyPatch) -> None:
+    rig = account(monkeypatch, "ENTERPRISE", "RESOLVE ALL")
+    rig.sql("GRANT ROLE ACCOUNTADMIN TO ROLE R")
+    monitor = manifest("ResourceMonitor", "MONTHLY", useRole="ACCOUNTADMIN")
+    assert planned([monitor]) == [("ACCOUNTADMIN in the chart value allowedPrivilegedRoles", "ResourceMonitor")]
+
+
+@pytest.mark.slow
 def test_monitor_of_an_administrator_is_kept_and_needs_no_accountadmin(monkeypatch: pytest.MonkeyPatch) -> None:
     rig = account(monkeypatch, "ENTERPRISE", "RESOLVE ALL, CREATE WAREHOUSE")
     rig.sql("CREATE RESOURCE MONITOR MONTHLY")

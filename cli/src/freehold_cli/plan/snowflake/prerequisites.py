@@ -21,20 +21,27 @@ _WHOLE_SPEC = (PlanAction.CREATE, PlanAction.RECREATE, PlanAction.DENY)
 
 
 async def find_missing(run: DryRun, entries: Sequence[PlanEntry], declared: Mapping[Key, Object]) -> list[Advice]:
-    """Return the advice for the changed and the denied resources. A login that fails is reported by its entries."""
+    """Return the advice for the changed and the denied resources. A login that fails is reported by its entries.
+
+    The chart values cannot be read, so all that a new object needs are listed.
+    """
     changes = defaultdict[Key, list[PlanEntry]](list)
     for entry in entries:
         if entry.resource in declared and entry.action is not PlanAction.NONE:
             changes[entry.resource].append(entry)
     by_provider = defaultdict[tuple[str, str], list[Prerequisite]](list)
+    chart_values = []
     for prerequisite in find_prerequisites((declared[key] for key in changes), declared):
-        if any(_is_in_question(prerequisite, entry) for entry in changes[prerequisite.resource]):
+        if prerequisite.requirement is Requirement.CHART_VALUE:
+            if any(entry.action is PlanAction.CREATE for entry in changes[prerequisite.resource]):
+                chart_values.append(prerequisite)
+        elif any(_is_in_question(prerequisite, entry) for entry in changes[prerequisite.resource]):
             by_provider[run.deps.provider_of(declared[prerequisite.resource])].append(prerequisite)
     advice = []
     for provider, prerequisites in by_provider.items():
         with suppress(ReconcileError, SnowflakeError, ConfigurationError):
             advice += await _check_login(run, provider, prerequisites)
-    return list(dict.fromkeys(advice))
+    return [*dict.fromkeys(advice), *advise(chart_values, role="")]
 
 
 def _is_in_question(prerequisite: Prerequisite, entry: PlanEntry) -> bool:
@@ -42,9 +49,6 @@ def _is_in_question(prerequisite: Prerequisite, entry: PlanEntry) -> bool:
 
     A resize of a warehouse needs no ACCOUNTADMIN, although its spec names the monitor that an administrator assigned.
     """
-    if prerequisite.requirement is Requirement.CHART_VALUE:
-        # The values cannot be read. The entry has a note on a privileged role.
-        return False
     if entry.action is PlanAction.DENY:
         return not (prerequisite.to_create and entry.differences)
     if prerequisite.requirement is Requirement.PRIVILEGE or prerequisite.to_create:

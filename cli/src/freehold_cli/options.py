@@ -151,6 +151,12 @@ def parse_name(text: str) -> str:
     return parts[0]
 
 
+def check_user_name(text: str) -> str:
+    """Return a valid name unchanged, or raise a usage error. `find_user_name` needs to know whether it was quoted."""
+    parse_name(text)
+    return text
+
+
 def parse_timeout(text: str) -> int:
     """Return the seconds of a duration such as `90s` or `5m`, or raise a usage error."""
     duration = re.fullmatch(r"([0-9]{1,6})([smh])", text)
@@ -503,12 +509,12 @@ class TenantRemoveOptions:
         list[str] | None, ROLE.option("It also belongs to the team. Can be repeated.", parser=parse_name)
     ] = None
     user: Annotated[
-        list[str] | None, USER.option("It also belongs to the team. Can be repeated.", parser=parse_name)
+        list[str] | None, USER.option("It also belongs to the team. Can be repeated.", parser=check_user_name)
     ] = None
     keep_user: Annotated[
         list[str] | None,
         typer.Option(
-            metavar="USER", parser=parse_name, help="A reported user that is not the team's. Can be repeated."
+            metavar="USER", parser=check_user_name, help="A reported user that is not the team's. Can be repeated."
         ),
     ] = None
     platform_namespace: PlatformNamespaceOption = "platform"

@@ -33,7 +33,7 @@ def show_access(subject: Subject, name: str, login: LoginOptions, options: Acces
         if subject in (Subject.SCHEMA, Subject.DATABASE):
             return await answer.for_container(session, parts, expand=options.expand)
         if subject is Subject.USER:
-            principal = Principal("USER", (await find_user_name(session.reader, parts[0]),))
+            principal = Principal("USER", (await find_user_name(session.reader, name),))
         else:
             principal = Principal.role(parts) if subject is Subject.ROLE else Principal(subject.name, parts)
         return await answer.for_principal(session, principal, expand=options.expand)

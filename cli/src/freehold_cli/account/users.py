@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from freehold.base import sql
-from freehold.base.identifiers import is_email_address
+from freehold.base.identifiers import is_email_address, split
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold_cli.account.reader import AccountReader
 
 
 async def find_user_name(reader: AccountReader, name: str) -> str:
-    """Return the exact name of the only user who has an email address in another case. Otherwise return `name`.
+    """Return the exact name for a valid `name` as it was typed. Only an unquoted email address matches in any case.
 
     Some identity providers create KIM@EXAMPLE.COM and others Kim@example.com, while people type kim@example.com.
     """
     if not is_email_address(name):
-        return name
+        return split(name)[0]
     try:
         rows = await reader.query(sql.sql("SHOW USERS LIKE {name}", name=sql.like(name)))
     except SnowflakeError:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import typer
@@ -12,9 +13,11 @@ from freehold.base.text import suggest
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold_cli import console
 from freehold_cli.account.login.run import run_with_login
+from freehold_cli.account.reader import AccountReader
+from freehold_cli.account.users import find_user_name
 from freehold_cli.history import output
 from freehold_cli.history.changes import Subject
-from freehold_cli.history.reader import GapReason, read_history
+from freehold_cli.history.reader import GapReason, History, read_history
 from freehold_cli.history.statements import PART_COUNTS
 from freehold_cli.options import HistoryOptions, LoginOptions, OutputFormat
 
@@ -30,7 +33,7 @@ def show_history(name: str, login: LoginOptions, options: HistoryOptions) -> Non
     except ConfigurationError as error:
         raise console.fail(str(error), console.EXIT_USAGE) from error
     history = run_with_login(
-        lambda session: read_history(session.reader, subject, since, until),
+        lambda session: _read(session.reader, name, subject, since, until),
         login,
         provider_config=options.provider_config,
         namespace=options.namespace,
@@ -44,6 +47,14 @@ def show_history(name: str, login: LoginOptions, options: HistoryOptions) -> Non
         console.warning(each)
     if any(each.reason is not GapReason.BEHIND for each in history.gaps):
         raise typer.Exit(console.EXIT_FAILURE)
+
+
+async def _read(
+    reader: AccountReader, name: str, subject: Subject, since: datetime | timedelta, until: datetime | timedelta
+) -> History:
+    if is_email_address(name) and (subject.type or "USER") == "USER":
+        subject = replace(subject, name=(await find_user_name(reader, name),))
+    return await read_history(reader, subject, since, until)
 
 
 def _parse_subject(name: str, type_text: str) -> Subject:

@@ -25,7 +25,6 @@ from freehold.snowflake.client.errors import (
 from freehold.snowflake.grants.object_scope import subtypes_of
 from freehold.snowflake.model.observation import Row
 from freehold_cli.account.reader import AccountReader
-from freehold_cli.account.users import find_user_name
 from freehold_cli.history import changes, queries
 from freehold_cli.history.changes import Changes, Query, Subject
 from freehold_cli.history.queries import Period
@@ -95,8 +94,6 @@ async def read_history(
         raise ConfigurationError(f"--since {format_time(start)} is not before {format_time(end)}; use an earlier time")
     if not session["warehouse_name"]:
         raise ConfigurationError(await _describe_missing_warehouse(reader))
-    if len(subject.name) == 1 and (subject.type or "USER") == "USER":
-        subject = replace(subject, name=(await find_user_name(reader, subject.name[0]),))
     subject = await _with_listed_details(reader, subject)
     search = _Search(reader, Period(start, end), now)
     found = await search.follow_renames(subject)

@@ -319,3 +319,11 @@ def test_application_and_instance_roles_are_revoked_from_outsiders() -> None:
     assert held(estate, "DATABASE ROLE SALES.AUDIT") <= {("USAGE", "SALES")}
     assert "INSTANCE SALES.S.MONTHLY" in result.output
     assert held(estate, "ROLE FINANCE") == set(), result.output
+
+
+@pytest.mark.parametrize(("name", "is_match"), [("kim@example.com", True), ('"kim@example.com"', False)])
+def test_quoted_email_address_must_match_exactly(name: str, *, is_match: bool) -> None:
+    estate = account()
+    estate.sql('CREATE USER "KIM@EXAMPLE.COM"')
+    result = run_cli(estate, "tenant", "remove", "sales", "--dry-run", "--user", name)
+    assert ("KIM@EXAMPLE.COM" in result.output) == is_match, result.output

@@ -47,6 +47,8 @@ _KEYWORD_COLUMNS = frozenset({
 })  # fmt: skip
 """The columns that only Snowflake and the run fill. They are kept whole, because a run looks for new keywords."""
 
+_NAME_COLUMNS = ("name", "login_name", "grantee_name")
+
 _ALREADY_EXISTS = 2002
 
 
@@ -74,6 +76,7 @@ class Recorder:
         self._scope = RunScope(limits, frozenset(target.parts[0] for target in self._samples.account_objects()))
         self._reader: AccountReader | None = None
         self._entries: list[_Entry] = []
+        self._listed_names: set[str] = set()
         self._has_written = False
 
     def set_login(self, reader: AccountReader) -> None:
@@ -84,6 +87,8 @@ class Recorder:
 
     def add(self, statement: Sql, result: tuple[Row, ...] | SnowflakeError) -> None:
         """Record a statement. This is a `Listener` of `GuardedAccount`."""
+        if statement.text.startswith("SHOW ") and not isinstance(result, SnowflakeError):
+            self._listed_names.update(_names_in(result))
         if not self._scope.has_statement(statement):
             return
         self._has_written |= not is_read(statement)
@@ -110,6 +115,7 @@ class Recorder:
         words = Vocabulary(
             sent=(redaction.redact_secrets(entry.text, self._secrets) for entry in self._entries),
             keywords=self._public_texts(),
+            foreign_names=self._listed_names - _names_in(row for entry in self._entries for row in entry.rows),
             replacements=self._replacements(),
             secrets=self._secrets,
         )
@@ -173,13 +179,19 @@ class Recorder:
             # The error of a listing for the whole account can be about any object.
             message = words.message(error.message) if self._scope.is_named_in(entry.text) else ""
             return line | {"error": {"number": error.number, "sqlstate": error.sqlstate, "message": message}}
-        rows = [[_cell(column, value, words) for column, value in row.items()] for row in entry.rows]
+        rows = [[_cell(row, column, words) for column in row] for row in entry.rows]
         return line | {"columns": entry.columns, "rows": rows}
 
 
-def _cell(column: str, value: object, words: Vocabulary) -> object:
+def _names_in(rows: Iterable[Row]) -> set[str]:
+    return {str(row[column]) for row in rows for column in _NAME_COLUMNS if row.get(column)}
+
+
+def _cell(row: Row, column: str, words: Vocabulary) -> object:
+    value = row[column]
     if isinstance(value, datetime):
         return {"timestamp": value.isoformat()}
     if value is None or isinstance(value, int | float):
         return value
-    return str(value) if column in _KEYWORD_COLUMNS else words.value(str(value))
+    label = row.get("property") or row.get("key") if column in ("value", "property_value") else column
+    return str(value) if column in _KEYWORD_COLUMNS else words.value(str(value), str(label or ""))

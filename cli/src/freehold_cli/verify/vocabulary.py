@@ -3,6 +3,9 @@
 A row about an object of the run, or an error, can still quote a user, a host or an inherited setting. A word is kept if
 the run has sent it, or if it is public because Freehold's source has it. That covers the English of Snowflake's errors,
 and every value that the reconciler can recognize.
+
+A public word such as ADMIN can also be a name in the account. It is hidden wherever a name can stand: in a cell that
+refers to another object, in an error if it is quoted or in uppercase, and anywhere if a listing had it as a name.
 """
 
 from __future__ import annotations
@@ -24,6 +27,13 @@ _WORD = re.compile(r"SHA256:[\w+/]{43}=|[\w$]+(?:[-.@+][\w$]+)*")
 _NUMBER = re.compile(r"\d+(?:T\d+|Z)?")
 _IP_ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
 _QUOTED = re.compile(r"""((?<!\w)'[^'\n]*'(?!\w)|"[^"\n]*")""")
+_REFERENCE = re.compile(
+    r"(?:^|_)(?:owner|role|user|warehouse|resource_monitor|network_policy|integration|namespace|comment|email"
+    r"|(?:login|display|first|last|user|role|grantee)_name|(?:created|modified|granted)_by)$",
+    re.IGNORECASE,
+)
+"""The columns and properties that name another object or a person, or have free text."""
+_NO_REFERENCE = frozenset({"null", "NULL", "None", "NONE", "true", "TRUE", "false", "FALSE", "Y", "N"})
 _PROSE = re.compile(r'""".*?"""|# [^\n]*', re.DOTALL)
 
 
@@ -33,30 +43,38 @@ class Vocabulary:
     Args:
         sent: The statements of the run.
         keywords: Further public texts, such as the cells that only Snowflake fills.
+        foreign_names: The names of objects, users and roles that the run has not created.
         replacements: The name to write for each name of the login.
         secrets: Values to mask.
     """
 
     def __init__(
-        self, sent: Iterable[str], keywords: Iterable[str], replacements: Mapping[str, str], secrets: Collection[str]
+        self,
+        sent: Iterable[str],
+        keywords: Iterable[str],
+        foreign_names: Collection[str],
+        replacements: Mapping[str, str],
+        secrets: Collection[str],
     ) -> None:
         own = " ".join((*sent, *replacements.values(), HIDDEN))
         # Snowflake changes the case of some names.
         self._own = {word.lower() for word in _words(own)}
-        self._public = _source_words() | _words(" ".join(set(keywords)))
+        given = _words(" ".join(set(keywords)))
+        self._public = (_source_words() | given).difference(foreign_names)
+        self._english = {word for word in self._public if not word.isupper()} | {"SQL"}
         self._replacements = {name: value for name, value in replacements.items() if name}
         names = "|".join(map(re.escape, sorted(self._replacements, key=len, reverse=True)))
         self._login_names = re.compile(rf"(?<![\w$])(?:{names or '(?!)'})(?![\w$])")
         self._secrets = secrets
 
-    def value(self, text: str) -> str:
-        """Return a cell without unknown words."""
-        return self._hide(self._without_login(text), self._public)
+    def value(self, text: str, label: str = "") -> str:
+        """Return a cell without unknown words. `label` is its column, or the property that its row describes."""
+        return self._hide(self._without_login(text), _NO_REFERENCE if _REFERENCE.search(label) else self._public)
 
     def message(self, text: str) -> str:
         """Return an error without unknown words. Text in quotes is a name or a value, so the run must have sent it."""
         pieces = _QUOTED.split(self._without_login(text))
-        return "".join(self._hide(piece, () if index % 2 else self._public) for index, piece in enumerate(pieces))
+        return "".join(self._hide(piece, () if index % 2 else self._english) for index, piece in enumerate(pieces))
 
     def _without_login(self, text: str) -> str:
         text = redaction.redact_secrets(text, self._secrets)

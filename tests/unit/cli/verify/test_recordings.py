@@ -103,6 +103,26 @@ def test_error_keeps_its_english_and_the_names_of_the_run() -> None:
     assert whole_account["error"] == {"number": 2003, "sqlstate": None, "message": ""}
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["ADMIN", "ANALYTICS", "MANAGED", "admin"])
+def test_foreign_name_is_hidden_even_if_it_is_a_common_word(name: str) -> None:
+    drop = sql.keywords('DROP USER "RUN_LOADER"')
+    describe = sql.keywords('DESCRIBE USER "RUN_LOADER"')
+    unlisted = Recorder(Limits("RUN"), ())
+    unlisted.add(drop, SnowflakeError(f"Role {name.upper()} or '{name}' holds it.", number=1003))
+    unlisted.add(describe, ({"property": "DEFAULT_WAREHOUSE", "value": name}, {"property": "OWNER", "value": name}))
+    unlisted.add(sql.keywords("SHOW USERS"), ({"name": "RUN_LOADER", "default_role": name, "comment": name},))
+    listed = Recorder(Limits("RUN"), ())
+    listed.add(sql.keywords("SHOW USERS"), ({"name": name},))
+    listed.add(drop, SnowflakeError(f"User {name} holds it.", number=1003))
+    listed.add(describe, ({"property": "NEW_PROPERTY", "value": name},))
+
+    for recorder in (unlisted, listed):
+        text = "".join(recorder.lines(Report()))
+        assert name.lower() not in text.lower()
+        assert "holds it" in text
+
+
 def test_only_a_pass_in_a_real_account_counts_as_verified(tmp_path: Path) -> None:
     runs = [
         ("snowflake", "2027-01-05", {"Table": "ok", "View": "failed"}),

@@ -132,7 +132,7 @@ async def test_command_asks_once(
 
     assert [{key: each.get(key) for key in sent} for each in provider.logins] == [sent]
     assert [each.get("scope") for each in provider.pages] == scopes
-    assert (login.reader.session.role, claimed.not_visible) == ("SEER", ())
+    assert (login.reader.session.role, claimed.gaps) == ("SEER", ())
     assert capfd.readouterr().out == "", "standard output may be JSON"
 
 
@@ -158,4 +158,4 @@ async def test_registry_that_the_role_cannot_see_is_reported(monkeypatch: pytest
     monkeypatch.setenv("SNOWFLAKE_AUTHENTICATOR", "externalbrowser")
     async with open_login(LoginOptions(login_role="OPERATOR"), None, "team") as login:
         claimed = await read_claimed(login.reader, Inventory(login.reader, Progress()), (), REGISTRY)
-    assert "needs role DEPUTY or RESOLVE ALL" in str(claimed.not_visible[0])
+    assert "needs role DEPUTY or RESOLVE ALL" in str(claimed.gaps[0])

@@ -147,7 +147,7 @@ class RoundTripRunner:
                 raise ExpectedRejection(reason)
         # The round trips from SQL check the reports about values that Snowflake hides or that can be secret.
         assert all(is_about_hidden_value(each) for each in skipped if each.is_failure), skipped
-        assert resources or kind.name in GRANT_KINDS, f"not imported: {skipped} {result.not_visible}"
+        assert resources or kind.name in GRANT_KINDS, f"not imported: {skipped} {result.gaps}"
         await assert_adopted_unchanged(env, resources)
         if len(resources) == 1 and imported_as == [kind.name]:
             _assert_no_defaults(kind, tree, resources[0])

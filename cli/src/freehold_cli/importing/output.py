@@ -82,7 +82,7 @@ class Output:
 
         A GitOps tool would delete that resource.
         """
-        out, gaps = self.options.out, folder.result.not_visible
+        out, gaps = self.options.out, folder.result.gaps
         if not (applied or gaps):
             return
         earlier = set[str]()
@@ -123,11 +123,11 @@ def exit_on_failures(result: ImportResult) -> None:
     """List everything that could not be converted, and exit with 1 if there is any, or if there is a gap."""
     for each in sorted(set(result.failures), key=lambda each: (each.source, each.reason)):
         console.error(f"{each.source}: {each.reason}")
-    if not all(gap.needs_privileges for gap in result.not_visible):
+    if not all(gap.needs_privileges for gap in result.gaps):
         raise console.fail(
             "the import is incomplete, because a read has failed; run the command again, or select fewer objects"
         )
-    if result.not_visible:
+    if result.gaps:
         raise console.fail(f"the import is incomplete, because not everything is visible; {PREFLIGHT_ADVICE}")
     if result.failures:
         raise console.fail(f"{pluralize(len(set(result.failures)), 'item')} could not be converted")
@@ -161,7 +161,7 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         _print_counts("\nTypes without a kind:", "TYPE", result.types_without_kind)
     if result.not_shown:
         _print_not_shown(result.not_shown)
-    _print_gaps(result.not_visible)
+    _print_gaps(result.gaps)
     if folder.secrets:
         console.print_heading("\nCreate these Secrets with the current values:")
         console.print_table(("SECRET", "KEYS"), [(name, ", ".join(keys)) for name, keys in folder.secrets.items()])
@@ -171,7 +171,7 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
         console.print_fields(list(summarize(lists)))
     if sections:
         typer.echo(f"The complete lists are at the end of {folder.requirements_path}.")
-    if folder.files and not result.not_visible:
+    if folder.files and not result.gaps:
         typer.echo(f"\nNext, run: freehold plan -k {console.escape_unprintable(shlex.quote(str(out)))}")
 
 

@@ -88,13 +88,13 @@ class ImportResult:
 
     Attributes:
         types_without_kind: The type of each object that no kind manages. A type that is repeated is counted.
-        not_visible: The gaps. They set the exit code, and the resources that depend on them are left out.
+        gaps: The failed reads. They set the exit code, and the resources that depend on them are left out.
     """
 
     resources: tuple[ImportedResource, ...] = ()
     skipped: tuple[Skipped, ...] = ()
     types_without_kind: tuple[str, ...] = ()
-    not_visible: tuple[Gap, ...] = ()
+    gaps: tuple[Gap, ...] = ()
     not_shown: tuple[NotShown, ...] = ()
 
     @classmethod
@@ -105,7 +105,7 @@ class ImportResult:
             tuple(each for part in parts for each in part.resources),
             tuple(each for part in parts for each in part.skipped),
             tuple(each for part in parts for each in part.types_without_kind),
-            tuple(each for part in parts for each in part.not_visible),
+            tuple(each for part in parts for each in part.gaps),
             tuple(unshown for part in parts for unshown in part.not_shown),
         )
 

@@ -80,7 +80,7 @@ async def check_import(cluster: Lifecycles, manifests: Sequence[Manifest]) -> Co
     gaps: tuple[str, ...] = ()
     try:
         result = await _import(cluster, manifests)
-        gaps = (*map(str, result.not_visible), *(f"{failure.source}: {failure.reason}" for failure in result.failures))
+        gaps = (*map(str, result.gaps), *(f"{failure.source}: {failure.reason}" for failure in result.failures))
         own = [resource for resource in result.resources if cluster.account.limits.contains(resource.name[0])]
         imported = [_adopting(resource, number) for number, resource in enumerate(own)]
         for manifest in manifests:

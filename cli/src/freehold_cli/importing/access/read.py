@@ -87,7 +87,7 @@ async def read_access(
     if inventory.has_gap(kind_of("ROLE")) or inventory.has_gap(kind_of("DATABASE")):
         # These listings decide which resource declares a membership, and which grants are IMPORTED PRIVILEGES.
         gap = Gap("grants, which depend on the roles and databases", needs_privileges=False)
-        return ImportResult(not_visible=(gap,))
+        return ImportResult(gaps=(gap,))
     grants = await account.reader.with_classes(await account.read(grantees, by_object=False))
     grants = [listed for listed in grants if not selection.excludes_grant(listed)]
     objects, gaps = await _read_objects(reader, account, grants, selection)
@@ -114,7 +114,7 @@ async def read_access(
     return ImportResult(
         tuple(each for each in result.resources if selection.has_kind(each.kind)),
         (*skipped, *result.skipped),
-        not_visible=(*account.reader.gaps, *gaps),
+        gaps=(*account.reader.gaps, *gaps),
     )
 
 

@@ -96,8 +96,8 @@ class BindingImporter:
         try:
             result = await self._read(kind, found)
         except SnowflakeError as error:
-            result = ImportResult(not_visible=(Gap.of(_describe_binding(kind, found), error),))
-        if (result.not_visible or result.failures) and found.holder and await self._has_vanished(found.holder):
+            result = ImportResult(gaps=(Gap.of(_describe_binding(kind, found), error),))
+        if (result.gaps or result.failures) and found.holder and await self._has_vanished(found.holder):
             return ImportResult()
         return result
 
@@ -167,7 +167,7 @@ class BindingImporter:
                 # The query has named the Information Schema of a dropped database.
                 remaining = [schema for schema in lookup.schemas if schema[:1] != (lookup.database,)]
                 return await self._look_up(replace(lookup, schemas=remaining)) if remaining else ImportResult()
-            return ImportResult() if error.number in FEATURE_ABSENT_NUMBERS else ImportResult(not_visible=(gap,))
+            return ImportResult() if error.number in FEATURE_ABSENT_NUMBERS else ImportResult(gaps=(gap,))
         except PARSE_ERRORS:
             return ImportResult(skipped=(Skipped(source, "a row is not recognized", is_failure=True),))
 
@@ -191,7 +191,7 @@ class BindingImporter:
             reader.settings, kind, target, "deep", TAG, details=kind.query_names
         )
         if observation is None or observation.unreadable:
-            return ImportResult(not_visible=(Gap(source, str(observation.unreadable)),) if observation else ())
+            return ImportResult(gaps=(Gap(source, str(observation.unreadable)),) if observation else ())
         try:
             observed = observed_spec(kind, found.values, observation)
             role = await role_for_binding(scope, kind, target)

@@ -39,7 +39,7 @@ class Claimed:
         markers: The identity hashes of the markers.
         registry_schemas: The schemas that hold markers.
         registry_roles: The roles that own markers.
-        not_visible: Describes a registry or an integration that could not be read.
+        gaps: Describes a registry or an integration that could not be read.
         provisioners: The roles through which identity providers manage users and roles.
         has_all_provisioners: False if an integration could not be listed or described.
     """
@@ -49,7 +49,7 @@ class Claimed:
     markers: frozenset[str] = frozenset()
     registry_schemas: frozenset[tuple[str, ...]] = frozenset()
     registry_roles: frozenset[str] = frozenset()
-    not_visible: tuple[Gap, ...] = ()
+    gaps: tuple[Gap, ...] = ()
     provisioners: frozenset[str] = SCIM_PROVISIONER_ROLES
     has_all_provisioners: bool = True
 
@@ -79,12 +79,12 @@ async def read_claimed(
     selection: Selection = Selection(),  # noqa: B008 - it is immutable
 ) -> Claimed:
     """Read the markers of an account. Without a declared `registry`, they are found among the views by their names."""
-    not_visible: list[Gap] = []
+    gaps: list[Gap] = []
     if registry:
-        listed = await _list_registry(reader, inventory, registry, not_visible)
+        listed = await _list_registry(reader, inventory, registry, gaps)
     else:
-        listed = await _list_possible_markers(reader, inventory, selection, not_visible)
-    provisioners, has_all_provisioners = await _read_provisioners(reader, inventory, not_visible)
+        listed = await _list_possible_markers(reader, inventory, selection, gaps)
+    provisioners, has_all_provisioners = await _read_provisioners(reader, inventory, gaps)
     markers = [each for each in listed if _is_marker(each.parts[-1])]
     return Claimed(
         claims,
@@ -92,7 +92,7 @@ async def read_claimed(
         frozenset(each.parts[-1][:HASH_LENGTH] for each in markers),
         frozenset({each.parts[:2] for each in markers} | ({registry.parts} if registry else set())),
         frozenset({each.owner for each in markers if each.owner} | ({registry.role} if registry else set())),
-        tuple(not_visible),
+        tuple(gaps),
         SCIM_PROVISIONER_ROLES | provisioners,
         has_all_provisioners,
     )

@@ -150,13 +150,11 @@ class ObjectImporter:
         except SnowflakeError as error:
             if is_withdrawn(error):
                 return _Outcome(identity, ImportResult(skipped=(Skipped(source, _NOT_USABLE),)))
-            outcome = _Outcome(identity, ImportResult(not_visible=(Gap.of(source, error),)))
+            outcome = _Outcome(identity, ImportResult(gaps=(Gap.of(source, error),)))
         result = outcome.result
-        if (result.not_visible or result.failures) and await scope.inventory.has_vanished(
-            first.object_type, listed.name
-        ):
+        if (result.gaps or result.failures) and await scope.inventory.has_vanished(first.object_type, listed.name):
             return _Outcome(identity)
-        if result.not_visible and not result.resources and any(kind.reservations for kind in kinds):
+        if result.gaps and not result.resources and any(kind.reservations for kind in kinds):
             self.omitted.add(listed.parts)
         return outcome
 
@@ -169,7 +167,7 @@ class ObjectImporter:
             return _Outcome(identity, ImportResult(skipped=(Skipped(source, reason),)), is_recognized)
 
         def hidden(reason: str) -> _Outcome:
-            return _Outcome(identity, ImportResult(not_visible=(Gap(source, reason),)))
+            return _Outcome(identity, ImportResult(gaps=(Gap(source, reason),)))
 
         if scope.selection.owners and not scope.selection.has_owner(
             await self.details.owner(first, target, listed.row)
@@ -250,14 +248,14 @@ class ObjectImporter:
             found = self._without_policies(kind, target, observed_spec(kind, identity, observation), observation)
             found = self._without_claimed_bindings(kind, target, found, observation)
         except NotReadable as error:
-            return ImportResult(not_visible=(Gap(source, str(error)),))
+            return ImportResult(gaps=(Gap(source, str(error)),))
         except NotConvertible as error:
             if isinstance(health, Pending):
                 # A database whose share was withdrawn no longer names the share.
                 return ImportResult(skipped=(Skipped(source, _NOT_USABLE),))
             return ImportResult(skipped=(Skipped(source, str(error), is_failure=True),))
         if managed_names(kind, found.spec) != (name,):
-            return ImportResult(not_visible=(Gap(source, "its arguments cannot be read"),))
+            return ImportResult(gaps=(Gap(source, "its arguments cannot be read"),))
         unknown = ", ".join(find_unknown(kind, found.spec, observation, self.scope.harmless))
         if name.parts[-1] in kind.adoption.builtin_names and found.values == identity and not unknown:
             return ImportResult(skipped=(Skipped(source, SYSTEM_OBJECT),))

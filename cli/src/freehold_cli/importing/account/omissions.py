@@ -30,7 +30,7 @@ async def report_bundles(scope: ImportScope) -> ImportResult:
     try:
         (row,) = await scope.reader.query(sql.sql("SELECT SYSTEM$SHOW_ACTIVE_BEHAVIOR_CHANGE_BUNDLES() AS BUNDLES"))
     except SnowflakeError as error:
-        return ImportResult(not_visible=(Gap.of("behavior change bundles", error),))
+        return ImportResult(gaps=(Gap.of("behavior change bundles", error),))
     failures = []
     for bundle in orjson.loads(str(row["bundles"])):
         name = f"bundle_{bundle['name']}"

@@ -59,12 +59,12 @@ async def read_account(scope: ImportScope) -> ImportResult:
         ),
     ]
     types = tuple(each for each, _ in await objects_without_kind(scope))
-    not_visible = (*await describe_filtered(scope, await find_needs(scope, details)), *await describe_gaps(scope))
-    result = ImportResult.merge((*results, ImportResult(types_without_kind=types, not_visible=not_visible)))
+    gaps = (*await describe_filtered(scope, await find_needs(scope, details)), *await describe_gaps(scope))
+    result = ImportResult.merge((*results, ImportResult(types_without_kind=types, gaps=gaps)))
     return replace(
         result,
         resources=tuple(resource for resource in result.resources if not _is_dropped(scope, resource)),
-        not_visible=tuple(merge_by_cause(result.not_visible)),
+        gaps=tuple(merge_by_cause(result.gaps)),
     )
 
 
@@ -76,7 +76,7 @@ def _is_dropped(scope: ImportScope, resource: ImportedResource) -> bool:
 
 async def describe_gaps(scope: ImportScope) -> tuple[Gap, ...]:
     """Return a gap for everything that the listings so far may lack."""
-    reader, gaps = scope.reader, [*scope.claimed.not_visible, *scope.inventory.gaps]
+    reader, gaps = scope.reader, [*scope.claimed.gaps, *scope.inventory.gaps]
     subject = f"objects on which role {reader.session.role} has no privilege"
     with scope.recording(subject):
         if not await reader.snowflake.can_see_all_objects(reader.settings, TAG):

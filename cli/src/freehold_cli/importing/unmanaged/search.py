@@ -47,7 +47,7 @@ async def find_unmanaged(scope: ImportScope) -> Unmanaged:
     details = Details(scope)
     objects = [*await ObjectImporter(scope, details).unclaimed(), *await objects_without_kind(scope)]
     attached = await BindingImporter(scope, details, reserved=()).read()
-    unread = {*attached.not_visible, *(Gap(failure.source, failure.reason) for failure in attached.failures)}
+    unread = {*attached.gaps, *(Gap(failure.source, failure.reason) for failure in attached.failures)}
     account = AccountGrants.of(scope.reader, scope.progress, scope.inventory)
     grants = await _unmanaged_grants(scope, account) if any(map(scope.selection.has_kind, GRANT_KINDS)) else []
     gaps = (*await describe_gaps(scope), *merge_by_cause(sorted(unread)), *account.reader.gaps)

@@ -59,7 +59,7 @@ async def test_access_is_written_as_role_access_where_it_has_a_field() -> None:
         },
     }
     assert {each.reason for each in result.skipped} == {"built-in grant", "ownership is not imported as a grant"}
-    assert not result.not_visible
+    assert not result.gaps
 
 
 @pytest.mark.parametrize(
@@ -163,14 +163,14 @@ async def test_role_whose_listing_is_cut_is_left_out_and_reported(monkeypatch: p
     estate.rewrite_rows = lambda text, rows: rows[:6] if text == 'SHOW GRANTS TO ROLE "READER"' else rows
     result = await read(estate, roles=("READER",))
     assert "READER" not in role_access(result)
-    assert [gap.subject for gap in result.not_visible] == ["grants to ROLE READER"]
+    assert [gap.subject for gap in result.gaps] == ["grants to ROLE READER"]
 
 
 async def test_role_that_sees_only_some_objects_writes_no_pattern() -> None:
     estate = granted_used_account("GRANT ROLE READER TO ROLE R", "REVOKE MANAGE GRANTS ON ACCOUNT FROM ROLE R")
     result = await read(estate, roles=("READER",))
     assert role_access(result)["READER"]["schemas"] == [{"name": "D.S", "privileges": ["USAGE"]}]
-    assert "RESOLVE ALL" in str(result.not_visible[0])
+    assert "RESOLVE ALL" in str(result.gaps[0])
 
 
 async def test_grant_that_no_kind_manages_is_a_failure() -> None:

@@ -87,7 +87,7 @@ async def test_new_objects_have_only_their_names_and_what_decides_cost_or_login(
     assert {reasons(result)[each] for each in ("role SYSADMIN", "database SNOWFLAKE", "schema D.PUBLIC")} == {
         "system object"
     }
-    assert (result.failures, result.not_visible, result.types_without_kind) == ((), (), ())
+    assert (result.failures, result.gaps, result.types_without_kind) == ((), (), ())
 
 
 async def test_parameter_is_written_only_where_it_is_set() -> None:
@@ -115,7 +115,7 @@ async def test_unreadable_network_policy_is_not_written_as_one_that_allows_nothi
         "CREATE NETWORK POLICY P ALLOWED_IP_LIST = ('192.0.2.1')", "GRANT OWNERSHIP ON NETWORK POLICY P TO ROLE R"
     )
     result = await read(rig, kinds=["NetworkPolicy"])
-    assert (specs(result), len(result.not_visible)) == ({}, 1)
+    assert (specs(result), len(result.gaps)) == ({}, 1)
 
 
 async def test_scim_user_is_skipped_and_password_is_only_noted() -> None:
@@ -204,7 +204,7 @@ async def test_types_without_a_kind_and_hidden_objects_are_reported() -> None:
     rig.role = "R"
     result = await read(rig, kinds=["View", "User"])
     assert (result.resources, result.failures) == ((), ())
-    assert [gap.subject[:28] for gap in result.not_visible] == [
+    assert [gap.subject[:28] for gap in result.gaps] == [
         "user U",
         "view D.S.V",
         "objects on which role R has ",
@@ -303,7 +303,7 @@ async def test_value_that_snowflake_never_shows_is_only_noted(
     statements: Sequence[str], source: str, name: str
 ) -> None:
     result = await read(account(*statements), kinds=["all"])
-    assert (result.not_shown, result.failures, result.not_visible) == ((NotShown(source, name),), (), ())
+    assert (result.not_shown, result.failures, result.gaps) == ((NotShown(source, name),), (), ())
 
 
 async def test_key_without_its_table_reports_its_properties() -> None:
@@ -375,7 +375,7 @@ async def test_users_groups_and_members_of_a_custom_scim_role_are_skipped() -> N
 async def test_unreadable_scim_role_is_reported() -> None:
     rig = account(*SCIM)
     rig.rewrite_rows = lambda text, rows: () if text.startswith("DESCRIBE SECURITY INTEGRATION") else rows
-    (gap,) = (await read(rig, kinds=["User"])).not_visible
+    (gap,) = (await read(rig, kinds=["User"])).gaps
     assert gap.subject.startswith("runAsRole of security integration I")
 
 

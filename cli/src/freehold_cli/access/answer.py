@@ -11,17 +11,22 @@ from freehold.kube.errors import ApiError, Forbidden
 from freehold.snowflake.access.coverage import Coverage
 from freehold.snowflake.access.graph import Container, describe_container
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.grant import Grant
+from freehold.snowflake.kinds.registry import kind_of
+from freehold.snowflake.planner.role_script import REPORT_PRIVILEGES
 from freehold_cli import console
 from freehold_cli.access.container import ContainerAccess, read_container
 from freehold_cli.access.hierarchy import Heirs, read_reach, read_readers, sort_grants
 from freehold_cli.access.tree import Node, Styled
 from freehold_cli.access.tree_builder import TreeBuilder
+from freehold_cli.account.gaps import raise_if_login_lost
 from freehold_cli.account.grant_listings import Listing
 from freehold_cli.account.grants import AccountGrants
 from freehold_cli.account.login.claims import read_owning_claims
 from freehold_cli.account.login.progress import show_progress
 from freehold_cli.account.login.session import Login
+from freehold_cli.account.reader import TAG
 
 
 @dataclass(frozen=True)
@@ -65,12 +70,17 @@ async def for_principal(login: Login, subject: Principal, *, expand: bool) -> An
     with show_progress() as progress:
         account = AccountGrants.of(login.reader, progress)
         reach = await read_reach(account, subject)
+        by_members = await _has_only_visible_roles(login, account, subject)
+        if by_members:
+            account.reader.forget_hidden(subject)
+            reach = await read_reach(account, subject, by_members=True)
     if account.reader.is_not_found(Listing.to(subject)):
         raise _not_found(login, str(subject))
     sources, grants = await _read_sources(login), sort_grants(reach.graph.grants)
     document = {
         "subject": subject.to_json(),
         "disabled": subject in reach.graph.disabled,
+        "lacksUserPrivileges": by_members,
         "roles": [sources.to_json(each) for each in grants if each.granted_role],
         "privileges": [
             {
@@ -82,7 +92,27 @@ async def for_principal(login: Login, subject: Principal, *, expand: bool) -> An
             if not each.granted_role
         ],
     }
-    return _answer(account, TreeBuilder(sources.label, expand=expand).for_principal(reach), document)
+    tree = TreeBuilder(sources.label, expand=expand).for_principal(reach)
+    if by_members:
+        tree.remarks += (Styled("privileges that are granted directly to the user are not known", "yellow"),)
+    return _answer(account, tree, document)
+
+
+async def _has_only_visible_roles(login: Login, account: AccountGrants, subject: Principal) -> bool:
+    """Return True for a user whose grants are hidden from the role for reports, which sees the members of all roles."""
+    if subject.type != "USER" or Listing.to(subject) not in account.reader.hidden:
+        return False
+    if all(user.parts != subject.parts for user in await account.inventory.objects(kind_of("USER"))):
+        return False
+    reader = login.reader
+    try:
+        for privilege in REPORT_PRIVILEGES:
+            if not await reader.snowflake.has_account_privilege(reader.settings, {privilege}, tag=TAG):
+                return False
+    except SnowflakeError as error:
+        raise_if_login_lost(error)
+        return False
+    return True
 
 
 async def for_table(login: Login, name: tuple[str, ...], *, expand: bool) -> Answer:
@@ -163,7 +193,7 @@ def _answer(account: AccountGrants, tree: Node, document: dict[str, Any]) -> Ans
 def _not_found(login: Login, subject: str) -> Exception:
     return console.fail(
         f"{subject} does not exist, or role {login.reader.session.role} cannot see its grants; check the name, or "
-        "use --login-role with a role that has MANAGE GRANTS"
+        "use --login-role with the role from `freehold role-script --report`"
     )
 
 

@@ -29,6 +29,7 @@ from freehold.snowflake.kinds.registry import kind_of
 from freehold_cli.account.grants import STEP, AccountGrants
 from freehold_cli.account.inventory import is_system_database
 from freehold_cli.account.reader import Progress
+from freehold_cli.account.selection import Selection
 
 _CONCURRENT_LISTINGS = 64
 """Each level of roles waits for the one before it, so it should be able to use the burst of the rate limit."""
@@ -88,20 +89,33 @@ class Heirs:
         return [each for each in grants if each.grantee in below and each not in shown]
 
 
-async def read_reach(account: AccountGrants, subject: Principal) -> Reach:
-    """Read the hierarchy below a user or role. Raises as `GrantReader` does."""
+async def read_reach(account: AccountGrants, subject: Principal, *, by_members: bool = False) -> Reach:
+    """Read the hierarchy below a user or role. Raises as `GrantReader` does.
+
+    With `by_members`, the subject's own grants are not listed, and its roles are found among the members of all roles.
+    """
 
     async def read(grantee: Principal) -> list[ListedGrant]:
         if grantee != subject and grantee.parts[1:] and is_system_database(grantee.parts[0]):
             # Snowflake defines these roles, and PUBLIC has many of them.
             return []
-        grants = [each for each in await account.reader.grants_to(grantee) if each.granted_role != PUBLIC]
+        if by_members and grantee == subject:
+            listing = await _read_memberships(account, subject)
+        else:
+            listing = await account.reader.grants_to(grantee)
+        grants = [listed for listed in listing if listed.granted_role != PUBLIC]
         if grantee == subject != PUBLIC and has_public(subject):
             grants.append(public_grant(subject))
         return grants
 
     grants = await walk(account.progress, [subject], read, lambda each: each.granted_role)
     return Reach(subject, await build_graph(account, grants, [subject]))
+
+
+async def _read_memberships(account: AccountGrants, member: Principal) -> list[ListedGrant]:
+    roles = [grantee for grantee in await account.grantees(Selection()) if grantee.is_role]
+    listings = await account.progress.map(STEP, account.reader.members_of, roles, limit=_CONCURRENT_LISTINGS)
+    return [listed for listing in listings for listed in listing if listed.grantee == member]
 
 
 async def read_readers(account: AccountGrants, table: tuple[str, ...]) -> tuple[Privilege, Heirs]:

@@ -110,6 +110,24 @@ def test_cut_listing_makes_the_answer_incomplete(monkeypatch: pytest.MonkeyPatch
     )
 
 
+@pytest.mark.slow
+def test_role_for_reports_finds_the_roles_of_a_user() -> None:
+    estate = granted_account("GRANT SELECT ON TABLE D.S.T3 TO USER JOE", "GRANT DATABASE ROLE D.DR TO USER JOE")
+    complete = ask(estate, "user", "joe")
+    estate.sql("CREATE ROLE REVIEW")
+    estate.role = "REVIEW"
+    assert run_cli(estate, "access", "user", "joe").exit_code == 1
+
+    estate.sql("GRANT RESOLVE ALL, MONITOR ROLE, MONITOR USER ON ACCOUNT TO ROLE REVIEW")
+    partial = ask(estate, "user", "joe")
+    assert partial["roles"] == complete["roles"]
+    assert partial["privileges"] == [grant for grant in complete["privileges"] if grant["to"]["name"] != "JOE"]
+    assert (partial["lacksUserPrivileges"], complete["lacksUserPrivileges"]) == (True, False)
+    assert "directly to the user are not known" in run_cli(estate, "access", "user", "joe").stdout
+    assert "USER NOBODY does not exist" in run_cli(estate, "access", "user", "nobody").stderr
+    assert "JANE" in names(ask(estate, "table", "D.S.T1")["readers"])
+
+
 def test_without_a_cluster_no_grant_is_called_unmanaged() -> None:
     result = run_cli(granted_account(), "access", "role", "READER", has_cluster=False)
     assert "unmanaged" not in result.stdout

@@ -36,6 +36,8 @@ class Changes:
 def compare(before: Snapshot, after: Snapshot) -> Changes:
     """Return the changes. Objects are matched by name, so a rename is a loss and a gain."""
     old, new = before.graph, after.graph
+    if before.lacks_user_privileges or after.lacks_user_privileges:
+        old, new = _without_user_privileges(before), _without_user_privileges(after)
     created, dropped = new.principals - old.principals, old.principals - new.principals
     affected = old.principals | new.principals
     lines = build_lines(
@@ -48,8 +50,8 @@ def compare(before: Snapshot, after: Snapshot) -> Changes:
     ]
     if before.lacks_user_privileges != after.lacks_user_privileges:
         warnings.append(
-            "Only one of the two reports has the privileges that are granted directly to users, so they appear as "
-            "changes. Use the same role for both."
+            "Only one of the two reports has the privileges that are granted directly to users, so they are not "
+            "compared. Use the same role for both."
         )
     lines += (AccessChange(None, each.name, (), f"is a new {each.type.lower()}") for each in _own(after, created))
     for each in _own(before, dropped):
@@ -57,6 +59,14 @@ def compare(before: Snapshot, after: Snapshot) -> Changes:
         if each.type != "USER" or each in old.disabled:
             lines.append(AccessChange(None, each.name, (), "is dropped"))
     return Changes(before.taken_at, (*lines, *_compare_users(before, after)), tuple(warnings))
+
+
+def _without_user_privileges(snapshot: Snapshot) -> AccessGraph:
+    """Return the graph in which users have only what the read-only role sees: the listed roles of the account."""
+    graph = snapshot.graph
+    roles = {role.principal for role in snapshot.roles if role.principal.is_role}
+    grants = (listed for listed in graph.grants if listed.grantee.type != "USER" or listed.granted_role in roles)
+    return AccessGraph(grants, graph.principals, graph.disabled, graph.shared)
 
 
 def _as_in_plan(graph: AccessGraph, absent: Principals) -> AccessGraph:

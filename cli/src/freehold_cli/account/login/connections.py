@@ -65,7 +65,11 @@ def load_connection(name: str | None) -> ConnectionSettings:
     file, config = read_connection_files()
     section = config.get("connections")
     entries = section if isinstance(section, dict) else {}
-    tables = {key: value for key, value in entries.items() if isinstance(value, dict)}
+    tables = _tables_in(entries)
+    # Snowsight writes the header [connections.NAME] of config.toml, which people also paste into connections.toml.
+    if nested := _tables_in(tables.get("connections", {})):
+        del tables["connections"]
+        tables = nested | tables
     # Some tools write the default into connections.toml.
     default = config.get("default_connection_name") or entries.get("default_connection_name")
     named = name or os.environ.get("SNOWFLAKE_DEFAULT_CONNECTION_NAME") or default
@@ -83,6 +87,10 @@ def load_connection(name: str | None) -> ConnectionSettings:
         **overrides,
     }
     return _build_settings(name, values)
+
+
+def _tables_in(entries: Mapping[str, object]) -> dict[str, dict[str, object]]:
+    return {key: value for key, value in entries.items() if isinstance(value, dict)}
 
 
 def _with_prefix(values: Mapping[str, object], prefix: str, *, keep: bool = False) -> dict[str, str]:

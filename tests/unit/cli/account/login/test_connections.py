@@ -29,6 +29,13 @@ def test_default_connection_takes_values_from_the_environment(tmp_path: Path, mo
     assert settings.credential == ConnectorLogin("connection prod", (("authenticator", "SNOWFLAKE"),), password="p")
 
 
+def test_header_of_config_toml_works_in_connections_toml(tmp_path: Path) -> None:
+    (tmp_path / "connections.toml").write_text(f'[other]\n[connections.prod]\n{LOGIN}password = "p"')
+    assert load_connection("prod").user == "u"
+    with pytest.raises(ConfigurationError, match=r"one of: prod, other$"):
+        load_connection("missing")
+
+
 def test_connection_in_config_toml_with_a_locator_and_a_token(tmp_path: Path) -> None:
     text = 'account = "xy1.eu-west-1"\nuser = "u"\nauthenticator = "programmatic_access_token"\ntoken = "t"'
     (tmp_path / "config.toml").write_text(f"[connections.old]\n{text}")

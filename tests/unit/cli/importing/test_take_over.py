@@ -169,7 +169,7 @@ async def test_first_member_of_an_empty_role_access_reports_no_removal(estate: E
 def test_access_of_the_role_for_reports_is_imported_only_on_request(
     estate: Estate, tmp_path: Path, options: tuple[str, ...]
 ) -> None:
-    estate.sql("CREATE ROLE FREEHOLD_REPORT")
+    estate.sql("CREATE ROLE FREEHOLD_REPORT", "R")
     estate.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE FREEHOLD_REPORT")
     estate.sql("GRANT ROLE FREEHOLD_REPORT TO USER JANE")
     run_cli(estate, "import", f"--out={tmp_path / 'again'}", *options, provider_role="R")

@@ -22,7 +22,13 @@ from freehold_cli.account.inventory import ListedObject, ListedType
 from freehold_cli.importing.account.details import Details
 from freehold_cli.importing.account.omissions import report_omitted
 from freehold_cli.importing.account.owners import NoUsableRole, role_for_object, why_left_to_administrator
-from freehold_cli.importing.account.scope import LOGIN_REASON, ImportScope, describe, is_system_object
+from freehold_cli.importing.account.scope import (
+    LOGIN_REASON,
+    REPORT_ROLE_REASON,
+    ImportScope,
+    describe,
+    is_system_object,
+)
 from freehold_cli.importing.account.values import (
     NotConvertible,
     NotReadable,
@@ -95,7 +101,8 @@ class ObjectImporter:
             possible = _possible_kinds(kinds, listed)
             is_selected = not selection.kinds or any(selection.has_kind(each.name) for each in possible)
             is_default = listed.parts[-1] in first.adoption.builtin_names
-            if not is_selected or is_default or self._reason_to_skip(kinds, listed, identity) not in ("", _ON_REQUEST):
+            is_importable = self._reason_to_skip(kinds, listed, identity) in ("", _ON_REQUEST, REPORT_ROLE_REASON)
+            if not is_selected or is_default or not is_importable:
                 continue
             owner = None
             if selection.owners:
@@ -227,6 +234,8 @@ class ObjectImporter:
             return f"managed by an identity provider through role {listed.owner}"
         if reason := scope.claimed.reason(identity):
             return reason
+        if Principal(type_, listed.parts) == scope.report_role:
+            return REPORT_ROLE_REASON
         return "" if any(map(scope.is_requested, kinds)) else _ON_REQUEST
 
     async def _convert(

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from freehold.snowflake.access.listed_grant import Principal
 from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, Scope
 from freehold_cli.account.gaps import Gap, merge_by_cause
@@ -18,9 +17,8 @@ from freehold_cli.importing.account.details import Details
 from freehold_cli.importing.account.needs import describe_filtered, find_needs
 from freehold_cli.importing.account.objects import ObjectImporter
 from freehold_cli.importing.account.omissions import report_bundles, report_unread_bindings
-from freehold_cli.importing.account.scope import ImportScope
+from freehold_cli.importing.account.scope import REPORT_ROLE_REASON, ImportScope
 from freehold_cli.importing.result import ImportedResource, ImportResult
-from freehold_cli.options import DEFAULT_REPORT_ROLE
 
 
 class NothingSelected(LookupError):
@@ -39,9 +37,8 @@ async def read_account(scope: ImportScope) -> ImportResult:
     objects = ObjectImporter(scope, details)
     imported = await objects.read()
     excluded = scope.excluded_principals
-    if DEFAULT_REPORT_ROLE not in scope.selection.roles:
-        # Once adopted, this role would be granted again to a reviewer from whom it is revoked.
-        excluded = {Principal.role((DEFAULT_REPORT_ROLE,)): "the role for reports needs --role"} | excluded
+    if scope.report_role:
+        excluded = {scope.report_role: REPORT_ROLE_REASON} | excluded
     results = [
         imported,
         await report_unread_bindings(scope, imported.resources),

@@ -26,8 +26,10 @@ from freehold_cli.account.reader import AccountReader, Progress
 from freehold_cli.account.selection import Selection
 from freehold_cli.importing.account.claimed import Claimed
 from freehold_cli.importing.account.roles import RoleGrants
+from freehold_cli.options import DEFAULT_REPORT_ROLE
 
 LOGIN_REASON = "the ProviderConfig logs in with it"
+REPORT_ROLE_REASON = "the role for reports needs --role"
 
 _MAX_DATABASE_LISTINGS = 5
 """One listing of the whole account is faster if more databases than this are selected, and they are most of all."""
@@ -114,6 +116,15 @@ class ImportScope:
             **{Principal(type_, (name,)): LOGIN_REASON for type_, name in login if name},
             **{Principal.role((each,)): "part of the registry" for each in self.claimed.registry_roles},
         }
+
+    @property
+    def report_role(self) -> Principal | None:
+        """The role for reports, which is skipped, or None if --role names it.
+
+        Once adopted, it would be granted again to a reviewer from whom it is revoked. If only its grants were skipped,
+        it would report them as undeclared.
+        """
+        return None if DEFAULT_REPORT_ROLE in self.selection.roles else Principal.role((DEFAULT_REPORT_ROLE,))
 
     @property
     def provisioners(self) -> frozenset[str]:

@@ -332,15 +332,20 @@ def test_api_server_accepts_standalone_manifests(default_release: Release) -> No
     )
 
 
+METRICS_TLS = "metrics.tls.enabled=true,metrics.tls.secretName=metrics"
+
+
 @pytest.mark.parametrize(
     ("values", "count"),
-    [("", 4), (f"workloadIdentity.enabled=true,{POSTGRES_ENABLED},metrics.tls.enabled=true,emulator.enabled=true", 7)],
+    [("", 4), (f"workloadIdentity.enabled=true,{POSTGRES_ENABLED},{METRICS_TLS},emulator.enabled=true", 7)],
     ids=["default", "all-pods"],
 )
 def test_pods_meet_restricted_security_standard(release: Release, values: str, count: int) -> None:
     """The pods include that of `helm test`, and the emulator's uninstall hook, which only a cluster renders."""
     template = ("template", "freehold", str(CHART), f"--namespace={NAMESPACE}", "--dry-run=server")
-    rendered = release.control_plane.helm(*template, f"--set={REGISTRY},{WITHOUT_CRDS},{values}".rstrip(","))
+    # This cluster has no cert-manager, so it could not render Certificates.
+    common = f"{REGISTRY},{WITHOUT_CRDS},certificates.mode=selfManaged"
+    rendered = release.control_plane.helm(*template, f"--set={common},{values}".rstrip(","))
     specs = pod_specs(parse_manifests(rendered.stdout))
     assert len(specs) == count
     for spec in specs:

@@ -149,7 +149,7 @@ def test_overwrite_keeps_the_manifests_of_applied_resources(kube: MemoryKube) ->
         ("--provider-file config.yaml", "add it to --allowed-hosts"),
         ("--provider-file connections.toml", "is not a valid manifest file"),
         ("--database SALES terraform state.json", "--database has no effect before the command terraform"),
-        ("--login-role TYPO", "cannot set up the session for role TYPO"),
+        ("--login-role TYPO", 'Create the role, or grant it to the user: GRANT ROLE "TYPO"'),
     ],
 )
 def test_error_writes_nothing(arguments: str, message: str) -> None:

@@ -95,7 +95,10 @@ async def _check_disabled_kinds(installation: Installation) -> Findings:
 
 
 async def check_claims(installation: Installation) -> Findings:
-    """Report claims whose holder is deleted or unknown, or whose last statement has an unknown outcome."""
+    """Report claims whose holder is deleted or unknown, or whose last statement has an unknown outcome.
+
+    A Released claim is no problem: its object was kept on purpose, like the disabled user of a person who has left.
+    """
     store = claim_store(installation.kube, ListCache(installation.kube).get)
     entries = await with_liveness(
         store, await search_claims(store, lambda spec: installation.watches_namespace(spec.holder.namespace))
@@ -103,7 +106,7 @@ async def check_claims(installation: Installation) -> Findings:
     owning = [each for each in entries if each.claim.spec.may_own_object and not each.claim.spec.is_revoked]
     problems = (
         (
-            [each for each in owning if each.liveness is Liveness.FREE],
+            [entry for entry in owning if entry.liveness is Liveness.FREE and not entry.claim.spec.released],
             "owned by a deleted resource",
             "recreate the resource to keep managing the object, or run `freehold claims release`",
         ),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Iterable, Iterator, Mapping
 from contextlib import asynccontextmanager
@@ -41,9 +42,8 @@ Entry = Mapping[str, Any]
 Outline = int | tuple[list[str], list[str]] | None
 """The result of `_outline`."""
 
-_MANAGE_GRANTS = {
+_ACCOUNT_GRANT = {
     "created_on": None,
-    "privilege": "MANAGE GRANTS",
     "granted_on": "ACCOUNT",
     "name": "XY00000",
     "granted_to": "ROLE",
@@ -120,9 +120,13 @@ class Recording:
         recorded = [_without_detail(each) for each in (*self.summary["kinds"], *self.summary["probes"])]
         return [*(str(each) for each in replayed if _without_detail(each) not in recorded), *run.report.errors]
 
-    async def emulator_differences(self) -> list[str]:
-        """Send the statements to the emulator. Return those with another error, other columns or other objects."""
-        connection, differences = DirectConnection(new_engine(self.session, self.start), self.session.role), []
+    async def emulator_differences(self, **seed: Any) -> list[str]:
+        """Send the statements to the emulator. Return those with another error, other columns or other objects.
+
+        The role has the grants of the role script, unless `seed` has other statements.
+        """
+        connection = DirectConnection(new_engine(self.session, self.start, **seed), self.session.role)
+        differences = []
         for entry in self.statements:
             statement = sql.keywords(_unmasked(entry["sql"]))
             expected = await _outline(_recorded(entry), self.summary["prefix"])
@@ -135,11 +139,13 @@ class Recording:
 class _RecordedConnection:
     """Expects the writes in their recorded order. A read gets an answer that was recorded since the last write.
 
-    A recording lacks the account privileges of its role, so the role gets the one that proves absence.
+    A recording lacks the account privileges of its role, so the role gets those of the role script.
     """
 
     def __init__(self, statements: Iterable[Entry], role: str) -> None:
         self._role = role
+        privileges = re.findall(r"^GRANT (.+) ON ACCOUNT ", "\n".join(role_statements(role)), re.MULTILINE)
+        self._account_grants = [_ACCOUNT_GRANT | {"privilege": name, "grantee_name": role} for name in privileges]
         self._entries: Iterator[Entry] = iter(statements)
         self._advance()
 
@@ -148,7 +154,7 @@ class _RecordedConnection:
         if answers := self._reads.get(text):
             result = await _recorded(answers.pop(0) if len(answers) > 1 else answers[0])
             if text == f'SHOW GRANTS TO ROLE "{self._role}"':
-                return replace(result, rows=(*result.rows, _MANAGE_GRANTS | {"grantee_name": self._role}))
+                return replace(result, rows=(*result.rows, *self._account_grants))
             return result
         entry = self._next_write
         assert entry is not None, f"the recording ends before {text}"

@@ -181,10 +181,10 @@ def test_behavior_of_the_account_is_reported_and_handled(
     assert result.exit_code == 0, result.stderr
     rows = table(result.stdout)
     assert rows["FunctionPython"] == rows["View"] == ["ok"] * 8
-    assert rows["USE SECONDARY ROLES NONE with this login"][0] == secondary_roles
-    assert rows["Properties of DESCRIBE FUNCTION that list Python packages"][0].split(", ")[0] == packages
+    assert rows["USE SECONDARY ROLES NONE with this login"][-1] == secondary_roles
+    assert rows["Properties of DESCRIBE FUNCTION that list Python packages"][-1].split(", ")[0] == packages
     for each in ("VIEW", "FUNCTION", "PROCEDURE"):
-        assert rows[f"created_on after CREATE OR ALTER {each}"][0] == created_on
+        assert rows[f"created_on after CREATE OR ALTER {each}"][-1] == created_on
 
 
 @pytest.mark.parametrize(

@@ -249,10 +249,11 @@ def _print_report(report: Report, skipped: dict[str, str]) -> None:
     kinds.sort(key=lambda each: each.kind.lower())
     if report.probes:
         rows = [
-            (each.question, each.answer, each.assumed or "any", Outcome.FAILED if each.failed else Outcome.OK)
+            (each.question, Outcome.FAILED if each.failed else Outcome.OK, each.assumed or "any", each.answer)
             for each in report.probes
         ]
-        _print_table(("PROBE", "ANSWER", "ASSUMED", "RESULT"), rows)
+        # The last column is not padded, and an answer can be a long list.
+        _print_table(("PROBE", "RESULT", "ASSUMED", "ANSWER"), rows)
     if report.listings:
         timed = [(each.statement, each.result, f"{each.seconds:.1f}") for each in report.listings]
         _print_table(("LISTING", "ROWS", "SECONDS"), timed)

@@ -81,6 +81,8 @@ async def check_import(cluster: Lifecycles, manifests: Sequence[Manifest]) -> Co
     try:
         result = await _import(cluster, manifests)
         gaps = (*map(str, result.gaps), *(f"{failure.source}: {failure.reason}" for failure in result.failures))
+        # Both selections read the integrations.
+        gaps = tuple(dict.fromkeys(gaps))
         own = [resource for resource in result.resources if cluster.account.limits.contains(resource.name[0])]
         imported = [_adopting(resource, number) for number, resource in enumerate(own)]
         for manifest in manifests:

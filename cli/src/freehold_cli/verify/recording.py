@@ -29,7 +29,7 @@ from freehold_cli.account.reader import AccountReader
 from freehold_cli.verify.run import Report
 from freehold_cli.verify.safety import Limits, is_read
 from freehold_cli.verify.samples import Samples
-from freehold_cli.verify.scope import RunScope
+from freehold_cli.verify.scope import DatabaseContents, RunScope
 from freehold_cli.verify.vocabulary import Vocabulary
 
 _SESSION = {
@@ -74,6 +74,7 @@ class Recorder:
         self._secrets = set(secrets)
         self._samples = Samples(limits)
         self._scope = RunScope(limits, frozenset(target.parts[0] for target in self._samples.account_objects()))
+        self._contents = DatabaseContents()
         self._reader: AccountReader | None = None
         self._entries: list[_Entry] = []
         self._listed_names: set[str] = set()
@@ -89,7 +90,8 @@ class Recorder:
         """Record a statement. This is a `Listener` of `GuardedAccount`."""
         if statement.text.startswith("SHOW ") and not isinstance(result, SnowflakeError):
             self._listed_names.update(_names_in(result))
-        if not self._scope.has_statement(statement):
+        self._contents.add_created(statement)
+        if not self._scope.has_statement(statement) or self._contents.has_foreign_name(statement):
             return
         self._has_written |= not is_read(statement)
         text = statement.for_review
@@ -101,7 +103,8 @@ class Recorder:
             self._secrets.update(str(row["token_secret"]) for row in result if row.get("token_secret"))
             # An object that exists before the first write is not from this run, whatever its name.
             lists_earlier_objects = text.startswith("SHOW ") and not self._has_written
-            rows = () if lists_earlier_objects else tuple(self._scope.own_rows(statement, result))
+            in_scope = () if lists_earlier_objects else self._scope.own_rows(statement, result)
+            rows = tuple(self._contents.without_foreign(statement, in_scope))
             entry = _Entry(text, None, tuple(result[0]) if result else (), rows)
         last = self._entries[-1] if self._entries else _Entry("")
         if last.text == text and last.error and last.error.number == _ALREADY_EXISTS:
@@ -114,6 +117,7 @@ class Recorder:
         """Yield the lines of the file. `failure` is the error that has ended the command, such as that of the login."""
         words = Vocabulary(
             sent=(redaction.redact_secrets(entry.text, self._secrets) for entry in self._entries),
+            own_names=self._scope.names,
             keywords=self._public_texts(),
             foreign_names=self._listed_names - _names_in(row for entry in self._entries for row in entry.rows),
             replacements=self._replacements(),

@@ -1,4 +1,4 @@
-"""The statements and rows that a recording may keep: those about the objects that the run has created. Pure."""
+"""The statements and rows that a recording may keep: those about the objects that the run has created. No I/O."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from freehold.base import sql
 from freehold.base.identifiers import quote, unquote
 from freehold.base.sql import Sql
 from freehold.snowflake.model.observation import Row
@@ -20,6 +21,56 @@ _DATABASE_COLUMNS = ("database_name", "catalog_name", "tag_database", "policy_db
 _ROLE_COLUMNS = ("owner", "granted_by")
 
 _FIRST_PART = re.compile(r'"?([^".]*)')
+_LATER_PART = re.compile(r'\.(?:"([^"(]*)|([\w$]+))')
+"""A part of a name in a grant, after the database. The name of a function is followed by its arguments."""
+
+_INFORMATION_SCHEMA = "INFORMATION_SCHEMA"
+
+
+class DatabaseContents:
+    """The names in the database of a run. An administrator or a job can create objects there during the run."""
+
+    def __init__(self) -> None:
+        self._created = {"PUBLIC", _INFORMATION_SCHEMA}
+        self._foreign: set[str] = set()
+
+    def add_created(self, statement: Sql) -> None:
+        """Remember the names that a statement gives to objects."""
+        text = statement.text
+        if text.startswith("CREATE ") or (text.startswith("ALTER ") and " RENAME TO " in text):
+            tokens = lexer.tokenize(text)
+            parts = (token for index, token in enumerate(tokens.texts) if tokens.at(index - 1) == ".")
+            self._created.update(unquote(part) for part in parts if part[0] == '"')
+            self._foreign -= self._created
+
+    def without_foreign(self, statement: Sql, rows: Iterable[Row]) -> Iterator[Row]:
+        """Yield the rows about objects that the run has created, and remember the names in the others."""
+        for row in rows:
+            names = _names_in_database(statement, row)
+            foreign = set() if names[:1] == [_INFORMATION_SCHEMA] else set(names) - self._created
+            self._foreign |= foreign
+            if not foreign:
+                yield row
+
+    def has_foreign_name(self, statement: Sql) -> bool:
+        """Return True for a statement about an object that a listing has shown, as `report` and `import` send."""
+        spellings = ((f".{quote(name)}", sql.literal(name).text, sql.like(name).text) for name in self._foreign)
+        return any(text in statement.text for texts in spellings for text in texts)
+
+
+def _names_in_database(statement: Sql, row: Row) -> list[str]:
+    """Return the names of the schema, object and database role that a row describes."""
+    if "grantee_name" in row:
+        found = _LATER_PART.findall(str(row.get("name") or row.get("role")))
+        names = [quoted or plain for quoted, plain in found]
+        if (row.get("granted_to") or row.get("grant_to")) == "DATABASE_ROLE":
+            names.append(str(row["grantee_name"]).rpartition(".")[2].strip('"'))
+        return names
+    # Snowflake names the index of a primary key.
+    is_listing = statement.text.startswith("SHOW ") and not statement.text.startswith("SHOW INDEXES ")
+    is_in_database = any(map(row.get, _DATABASE_COLUMNS)) or statement.text.startswith("SHOW DATABASE ROLES ")
+    columns = ("schema_name", "table_name", "name") if is_listing and is_in_database else ()
+    return [str(row[column]) for column in columns if row.get(column)]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ import asyncio
 import json
 import re
 from collections.abc import AsyncIterator, Iterator, Mapping
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner, Result
 
+from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
@@ -25,7 +26,7 @@ from freehold_cli.verify.samples import MOST_USED
 from freehold_devstack.snowflake.engine.engine import Engine
 from tests.harness.fakes.emulated_account import DirectConnection
 from tests.harness.fakes.grants.used_account import EDITIONS
-from tests.recordings.replay import Recording, new_engine, reader_on
+from tests.recordings.replay import Recording, new_engine, reader_on, role_statements
 
 pytestmark = pytest.mark.slow
 
@@ -96,7 +97,8 @@ def test_everyday_edits_are_sent_in_few_statements(new_account: tuple[Result, Pa
 def test_recording_can_be_replayed(new_account: tuple[Result, Path]) -> None:
     recording = Recording.read(new_account[1])
     assert asyncio.run(recording.reconciler_differences()) == []
-    assert asyncio.run(recording.emulator_differences()) == []
+    same_role = ["CREATE ROLE MYROLE", "GRANT ROLE ACCOUNTADMIN TO ROLE MYROLE"]
+    assert asyncio.run(recording.emulator_differences(statements=same_role)) == []
 
 
 def test_probes_of_grants_have_answers(new_account: tuple[Result, Path]) -> None:
@@ -158,6 +160,50 @@ def test_run_in_the_used_account_passes_and_records_nothing_of_it(
     # A word such as RAW or VARCHAR is also in the recording of an account that has no such object.
     assert found_in(path, values) - found_in(new_account[1], values) == set()
     assert found_in(path, set(SYSTEM_ROLES)) == {"PUBLIC"}, "the schema of the probes"
+
+
+@pytest.mark.parametrize("edition", EDITIONS)
+def test_role_of_the_guide_passes_in_the_used_account(tmp_path: Path, edition: str) -> None:
+    login = replace(USED_LOGIN, user="ROBIN", role="VERIFIER")
+    engine = new_engine(login, statements=["CREATE USER ROBIN"], used=True, ci_job=True, edition=edition)
+    administrator = DirectConnection(engine, "ACCOUNTADMIN")
+    for text in role_statements(login.role, login.user):
+        # The script says to omit the privileges that the edition lacks.
+        with suppress(SnowflakeError):
+            asyncio.run(administrator.execute(sql.keywords(text)))
+
+    result = verify(DirectConnection(engine, login.role, login.user), login, tmp_path / "run.jsonl")
+
+    assert result.exit_code == 0, result.stderr
+    assert result.stderr.count("runAsRole of security integration OKTA_PROVISIONING") == 1
+    assert "identity provider may manage" not in result.stderr
+    assert " " * 100 not in result.stdout
+
+
+def test_schema_that_an_administrator_adds_during_the_run_is_not_recorded(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    additions = (
+        "CREATE SCHEMA FREEHOLD_VERIFY_SALES.SECRET COMMENT = 'delete all users next month'",
+        "CREATE TABLE FREEHOLD_VERIFY_SALES.SECRET.OWNER (PAY INT)",
+        "CREATE DATABASE ROLE FREEHOLD_VERIFY_SALES.SECRET",
+        "GRANT USAGE ON SCHEMA FREEHOLD_VERIFY_SALES.SECRET TO ROLE FREEHOLD_VERIFY_ANALYST",
+    )
+
+    class Shared(DirectConnection):
+        async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:
+            if statement.text.startswith("DROP SCHEMA") and statement.text.endswith('"PUBLIC"'):
+                for addition in additions:
+                    await super().execute(sql.keywords(addition))
+            sent.append(statement.text)
+            return await super().execute(statement, query_tag)
+
+    sent: list[str] = []
+    monkeypatch.setattr("freehold_cli.verify.run.PROBES", ())
+    path = tmp_path / "run.jsonl"
+    verify(Shared(engine_for(NEW_LOGIN), NEW_LOGIN.role), NEW_LOGIN, path, "--kind=Schema", "--kind=AccountRole")
+    assert any('."SECRET"' in text for text in sent)
+    assert re.findall(r".{0,80}(?:\bSECRET\b|next month)", path.read_text()) == []
 
 
 def test_credits_that_cannot_be_read_are_no_failure(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

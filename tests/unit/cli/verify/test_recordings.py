@@ -14,6 +14,7 @@ from freehold.snowflake.client.credentials import Password
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.session import SessionInfo
 from freehold_cli.account.reader import AccountReader
+from freehold_cli.verify.lifecycle import KindResult, Outcome
 from freehold_cli.verify.recording import Recorder
 from freehold_cli.verify.run import Report
 from freehold_cli.verify.safety import Limits
@@ -121,6 +122,21 @@ def test_foreign_name_is_hidden_even_if_it_is_a_common_word(name: str) -> None:
         text = "".join(recorder.lines(Report()))
         assert name.lower() not in text.lower()
         assert "holds it" in text
+
+
+@pytest.mark.slow
+def test_foreign_name_and_comment_are_hidden_even_if_the_run_has_sent_their_words() -> None:
+    recorder = Recorder(Limits("RUN"), ())
+    recorder.add(sql.keywords("""CREATE DATABASE ROLE "RUN_SALES"."READER" COMMENT = 'sales owner'"""), ())
+    rows = ({"name": "READER", "comment": "sales owner"}, {"name": "READER", "comment": "owner"})
+    recorder.add(sql.keywords('SHOW DATABASE ROLES IN DATABASE "RUN_SALES"'), rows)
+    detail = 'DeleteBlocked: role "RUN_SALES"."READER" has grants: role "{}", user "{}", database "{}"'
+    failed = KindResult("DatabaseRole", Outcome.FAILED, {}, detail.format("READER", "OWNER", "SALES"))
+
+    summary, _created, listed = map(json.loads, recorder.lines(Report(kinds=[failed])))
+
+    assert summary["kinds"][0]["detail"] == detail.format("HIDDEN", "HIDDEN", "HIDDEN")
+    assert listed["rows"] == [["READER", "sales owner"], ["READER", "HIDDEN"]]
 
 
 def test_only_a_pass_in_a_real_account_counts_as_verified(tmp_path: Path) -> None:

@@ -42,6 +42,7 @@ class Claimed:
         gaps: Describes a registry or an integration that could not be read.
         provisioners: The roles through which identity providers manage users and roles.
         has_all_provisioners: False if an integration could not be listed or described.
+        login_role: The role that reads the account. An identity provider has a role of its own.
     """
 
     claims: Sequence[Claim] = ()
@@ -52,10 +53,12 @@ class Claimed:
     gaps: tuple[Gap, ...] = ()
     provisioners: frozenset[str] = SCIM_PROVISIONER_ROLES
     has_all_provisioners: bool = True
+    login_role: str = ""
 
     def may_be_provisioner(self, role: str | None) -> bool:
         """Return True for a custom role that an integration which could not be read may run as."""
-        return not self.has_all_provisioners and bool(role) and role not in (*SYSTEM_ROLES, *self.provisioners)
+        known = (*SYSTEM_ROLES, *self.provisioners, self.login_role)
+        return not self.has_all_provisioners and bool(role) and role not in known
 
     def reason(self, identity: Identity) -> str:
         """Return the reason that an object or binding must not be imported, or an empty string."""
@@ -95,6 +98,7 @@ async def read_claimed(
         tuple(gaps),
         SCIM_PROVISIONER_ROLES | provisioners,
         has_all_provisioners,
+        reader.session.role,
     )
 
 

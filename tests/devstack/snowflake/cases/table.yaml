@@ -116,7 +116,7 @@ invalid defaults:
   - {sql: CREATE TABLE t (a INT DEFAULT nope.NEXTVAL), error: '002003', text: "Sequence 'D.PUBLIC.NOPE'"}
   - {sql: CREATE TABLE t (a VARCHAR(2) DEFAULT 'abc'), error: '002023', text: VARCHAR(3) for column A}
   - CREATE TABLE t1 (a INT)
-  - {sql: 'ALTER TABLE t1 ADD COLUMN c5 VARCHAR DEFAULT 12345::VARCHAR', error: '002263', text: 'expression [12345::VARCHAR]'}
+  - {sql: 'ALTER TABLE t1 ADD COLUMN c5 VARCHAR DEFAULT 12345::VARCHAR', error: '002263', text: 'expression [CAST(12345 AS VARCHAR(16777216))]'}
   - {sql: ALTER TABLE t1 ADD COLUMN c6 DATE DEFAULT '20230101', error: '002023', text: for column C6}
 
 # GET_DDL was seen to omit the parentheses around the default of an argument. The same is assumed for a column.

@@ -69,7 +69,8 @@ def _names_in_database(statement: Sql, row: Row) -> list[str]:
     # Snowflake names the index of a primary key.
     is_listing = statement.text.startswith("SHOW ") and not statement.text.startswith("SHOW INDEXES ")
     is_in_database = any(map(row.get, _DATABASE_COLUMNS)) or statement.text.startswith("SHOW DATABASE ROLES ")
-    columns = ("schema_name", "table_name", "name") if is_listing and is_in_database else ()
+    # A column or key has no `name`. The `table_name` of a stream is its source.
+    columns = ("schema_name", "name" if "name" in row else "table_name") if is_listing and is_in_database else ()
     return [str(row[column]) for column in columns if row.get(column)]
 
 

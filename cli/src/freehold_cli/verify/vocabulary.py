@@ -36,7 +36,7 @@ _REFERENCE = re.compile(
 )
 """The columns and properties that name another object or a person."""
 _NO_REFERENCE = frozenset({"null", "NULL", "None", "NONE", "true", "TRUE", "false", "FALSE", "Y", "N"})
-_PROSE = re.compile(r'""".*?"""|# [^\n]*', re.DOTALL)
+_PROSE = re.compile(r'""".*?(?:"""|\Z)|# [^\n]*', re.DOTALL)
 
 
 class Vocabulary:

@@ -101,7 +101,7 @@ def test_commands_import_only_the_clients_that_they_use(tmp_path: Path) -> None:
             "claims explain database d",
             "claims release D",
             "claims transfer D --to-namespace b",
-            f"plan -f {postgres}",
+            f"plan -f {postgres} --context none",  # Without a context, the driver would look for a connection.
         )
     ]
     with_login = [(freehold(each), "$KUBECONFIG") for each in (f"plan -f {database}", "status", "doctor")]

@@ -89,7 +89,7 @@ def test_changes_are_in_the_terminal_and_in_the_json() -> None:
     Path("old.json").write_text(snapshot())
     estate = granted_used_account('CREATE USER "[red]\x1b[2J"', 'GRANT ROLE READER TO USER "[red]\x1b[2J"')
     result = report(estate, "--since", "old.json", "-o", "json", "--out", "new.json")
-    assert '+ "[red]\\x1b[2J"   joins READER' in result.stdout
+    assert '+ "[red]\\x1b[2J" joins READER' in " ".join(result.stdout.split())
     assert "joins READER" in [each["message"] for each in json.loads(files()["new.json"])["changes"]["access"]]
     assert "No change was found" in report(estate, "--since", "new.json").stdout
 

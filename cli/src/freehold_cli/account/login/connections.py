@@ -18,7 +18,6 @@ from pydantic import ValidationError
 from freehold.api.model import format_validation_error
 from freehold.proxies import Proxy
 from freehold.snowflake.client import credentials
-from freehold.snowflake.client.driver import read_connection_files
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider import login_policy, result_storage
@@ -62,6 +61,8 @@ class ConnectionNotFound(ConfigurationError):
 
 def load_connection(name: str | None) -> ConnectionSettings:
     """Return the settings of a connection, or of the default one for None. Raise ConfigurationError if unusable."""
+    from freehold.snowflake.client.driver import read_connection_files  # noqa: PLC0415  # Not every plan needs it.
+
     file, config = read_connection_files()
     section = config.get("connections")
     entries = section if isinstance(section, dict) else {}

@@ -254,8 +254,10 @@ VIEW_CASES = [
         {"statement": "SELECT 1 AS A"},
         {"is_secure": "true", "change_tracking": "ON", "comment": "theirs"},
         [{"name": "ID", "type": "DATE", "comment": "theirs"}],
-        "also set secure, columns, changeTracking, comment in the spec; "
-        "a recreation loses the current secure, columns, changeTracking, comment",
+        (
+            "also set secure, columns, changeTracking, comment in the spec; "
+            "a recreation loses the current secure, columns, changeTracking, comment"
+        ),
     ),
     (
         "hidden columns may have comments",

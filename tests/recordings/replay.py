@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from collections import Counter
-from collections.abc import AsyncIterator, Awaitable, Iterable, Iterator, Mapping
+from collections import Counter, deque
+from collections.abc import AsyncIterator, Awaitable, Iterable, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
-from itertools import count
+from itertools import count, takewhile
 from pathlib import Path
 from typing import Any
 
@@ -146,7 +146,7 @@ class _RecordedConnection:
         self._role = role
         privileges = re.findall(r"^GRANT (.+) ON ACCOUNT ", "\n".join(role_statements(role)), re.MULTILINE)
         self._account_grants = [_ACCOUNT_GRANT | {"privilege": name, "grantee_name": role} for name in privileges]
-        self._entries: Iterator[Entry] = iter(statements)
+        self._entries = deque(statements)
         self._advance()
 
     async def execute(self, statement: Sql, query_tag: str | None = None) -> StatementResult:  # noqa: ARG002
@@ -158,6 +158,8 @@ class _RecordedConnection:
             return result
         entry = self._next_write
         assert entry is not None, f"the recording ends before {text}"
+        if entry["sql"] != text and (concurrent := self._take_concurrent(entry, text)):
+            return await _recorded(concurrent)
         assert entry["sql"] == text, f"the recording has no {text} before {entry['sql']}"
         self._advance()
         return await _recorded(entry)
@@ -165,10 +167,22 @@ class _RecordedConnection:
     async def close(self) -> None:
         """Do nothing."""
 
+    def _take_concurrent(self, expected: Entry, text: str) -> Entry | None:
+        """Return a later GRANT or REVOKE of the same batch. These are recorded in the order of their responses."""
+        verb = text.partition(" ")[0]
+        if verb not in ("GRANT", "REVOKE") or not expected["sql"].startswith(verb):
+            return None
+        batch = takewhile(lambda entry: entry["sql"].startswith(verb), self._entries)
+        found = next((entry for entry in batch if entry["sql"] == text), None)
+        if found:
+            self._entries.remove(found)
+        return found
+
     def _advance(self) -> None:
         self._reads: dict[str, list[Entry]] = {}
         self._next_write: Entry | None = None
-        for entry in self._entries:
+        while self._entries:
+            entry = self._entries.popleft()
             if not is_read(sql.keywords(entry["sql"])):
                 self._next_write = entry
                 return

@@ -127,12 +127,14 @@ class Recorder:
             yield json.dumps(line, separators=(",", ":")) + "\n"
 
     def _public_texts(self) -> Iterator[str]:
-        """Yield the run's names, the region, Snowflake's keywords, and the sample's key, which is masked in SQL."""
+        """Yield the run's names, the region, Snowflake's keywords, and the sample values that are masked in SQL."""
         yield from self._scope.names
         if self._reader:
             yield self._reader.session.region
         key = self._samples["User"].spec["rsaPublicKeyValue"]
         yield from (key, key.replace("\n", ""))
+        webhook = self._samples["WebhookNotificationIntegration"].spec
+        yield from (webhook["webhookURL"], webhook["webhookBodyTemplate"])
         for row in (row for entry in self._entries for row in entry.rows):
             yield from (str(value) for column, value in row.items() if column in _KEYWORD_COLUMNS)
 

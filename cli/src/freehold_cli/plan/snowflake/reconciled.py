@@ -17,10 +17,9 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.effects import Altered, Created, Disabled, Dropped, Effect, Renamed
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.steps import FieldDiff
-from freehold.snowflake.planner.decide import find_values_not_shown
-from freehold.snowflake.planner.statements import requires_create_or_alter
 from freehold.snowflake.provider.pause import Pause
 from freehold_cli.dry_run.client import Recorded
+from freehold_cli.dry_run.not_shown import may_reset_unnoticed
 from freehold_cli.dry_run.reconciler import Event, Outcome
 from freehold_cli.plan.output import TAKES_OVER, ObjectFieldDiff, PlanAction, PlanEntry
 from freehold_controllers.common.status import UNDECLARED_GRANTS
@@ -42,13 +41,6 @@ def _format_event(event: Event) -> str:
     if event.reason == Reason.LISTING_INCOMPLETE:
         return event.message
     return f"expected result: {event.message}"
-
-
-def _may_reset_unnoticed(effect: Effect) -> tuple[str, ...]:
-    """Return the properties of an adopted object that no query shows, and that a statement may reset."""
-    if isinstance(effect, Altered) and requires_create_or_alter(effect.diffs):
-        return find_values_not_shown(effect.inputs, effect.observed)
-    return effect.not_shown if isinstance(effect, Dropped) else ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,7 +192,7 @@ class Reconciled:
         if self._has_own_effect(Dropped) and self._has_own_effect(Created) and kind.recreation_cost:
             yield f"when it is recreated, {kind.recreation_cost}"
         for effect in self.recorded.effects:
-            if names := _may_reset_unnoticed(effect):
+            if names := may_reset_unnoticed(effect):
                 yield f"Snowflake does not show {', '.join(names)}; a value that is not in the spec may be reset"
             if isinstance(effect, Altered):
                 yield from (f"when {diff.name} is changed, {diff.cost}" for diff in effect.diffs if diff.cost)

@@ -131,7 +131,7 @@ async def test_plan_has_a_note_on_a_field_that_snowflake_never_shows(estate: Est
 async def test_recreation_names_a_field_that_snowflake_never_shows(estate: Estate) -> None:
     estate.sql("CREATE STAGE D.PUBLIC.S URL = 's3://b/'", "R")
     create = "CREATE EXTERNAL TABLE D.PUBLIC.X LOCATION = @D.PUBLIC.S FILE_FORMAT = (TYPE = CSV) PATTERN = '.*csv'"
-    key = await adopt(estate, "ExternalTable", create, **EXTERNAL_TABLE)
+    key = await adopt(estate, "ExternalTable", create, deletionPolicy="Delete", **EXTERNAL_TABLE)
     assert await estate.reconcile(estate.edit(key, location="@D.PUBLIC.S/new/")) == []
     assert "pattern" in estate.sync_error(key)
     (entry,) = await estate.plan({key: estate.stored(estate.confirm(key))["spec"]})

@@ -37,7 +37,7 @@ TOO_MANY_ROWS = frozenset({90153, 90201})
 _STEP = "Listing objects"
 
 _MAX_FAILED_PARTS = 3
-"""The databases or schemas in a row that may fail before the rest of a split listing is given up."""
+"""A split listing stops after this many databases or schemas have failed in a row."""
 _PARTS_AT_ONCE = 32
 _ALWAYS_LISTED = frozenset({"DATABASE", "SCHEMA", "ROLE", "USER"})
 """The types of which SHOW lists every object for a role that sees all objects."""
@@ -232,9 +232,10 @@ class Inventory:
 
         Each failure may take the whole statement timeout, so only three parts are sent at first and after a failure.
         """
-        parts = await self._listing(_as_listed_type(kind_of(CONTAINER_TYPES[len(within) + 1])), within)
+        part_type = ListedType.of(kind_of(CONTAINER_TYPES[len(within) + 1]))
+        parts = await self._listing(part_type, within)
         pending = [part.parts for part in parts.objects if not is_system_database(part.parts[0])]
-        if self.has_gap(kind_of(CONTAINER_TYPES[len(within) + 1]), within):
+        if self.has_gap(part_type, within):
             self.failures[listed.keywords, within] = gap
         listings: list[_Listing] = []
         size = _MAX_FAILED_PARTS

@@ -97,7 +97,7 @@ def _describe_defaults_in_lists(node: dict[str, Any], *, in_list: bool) -> None:
     """Move each default inside a list from the schema to the description. The model still applies it.
 
     With server-side apply, Argo CD reports a resource as OutOfSync if the API server has added a field to an item of a
-    list (argoproj/argo-cd issue 11139). A CEL rule must therefore test such a field with `has()`.
+    list. A CEL rule must therefore test such a field with `has()`.
     """
     if in_list and "default" in node:
         default = node.pop("default")

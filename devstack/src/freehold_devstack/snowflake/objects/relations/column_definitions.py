@@ -221,7 +221,7 @@ _COMPILED_CALLS = {
     "SYSTIMESTAMP()": "CURRENT_TIMESTAMP()",
     "SYSDATE()": "CAST(CONVERT_TIMEZONE('UTC', CAST(CURRENT_TIMESTAMP() AS TIMESTAMP_TZ(9))) AS TIMESTAMP_NTZ(9))",
 }
-"""From the published output of real accounts, as in issue 334 of littleK0i/SnowDDL."""
+"""The form in which DESCRIBE shows each call, according to the published output of real accounts."""
 
 
 def _format_default(expression: Expression) -> str:

@@ -22,7 +22,7 @@ from pydantic import ValidationError
 from freehold.admission.owners import OwnerLookup
 from freehold.admission.permissions import access_denial, permissions_of
 from freehold.admission.subject import Policy
-from freehold.api.access import WILDCARD
+from freehold.api.access import WILDCARD, Operation
 from freehold.api.text import Verb
 from freehold.base.identity import Binding, Identity, Name, namespace_class_of
 from freehold.catalog.resolve import Provider, read_pause, resolve_provider
@@ -36,7 +36,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec, is_observe_only
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.instances import is_grantee, trace_rule
-from freehold.snowflake.planner.grants.listings import Objects
+from freehold.snowflake.planner.grants.listings import Objects, TypedName
 from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec
 from freehold.snowflake.planner.grants.undeclared import MayName
 from freehold.snowflake.registry.markers import RegistryState
@@ -82,6 +82,7 @@ def declared_rule(resource: Object, binding: Binding, claim: ClaimSpec | None) -
         rule_of(claim).record if claim else GrantRecord(),
         grant_option=resource.spec.get("withGrantOption"),
         adopts=policies.observe_only or policies.adoption_policy == "adopt",
+        fails_if_exists=policies.adoption_policy == "fail-if-exists",
         restores=restores,
         keeps_lockouts=not restores_memberships and not policies.observe_only,
         corrects=corrects_drift and not policies.observe_only,
@@ -235,6 +236,24 @@ class ClusterRules:
             return lambda _type, _name: False
         return name_filter(login.provider, self.resource.key, self.policy)
 
+    async def may_adopt(self) -> bool:
+        """Return True if the planning resource's ProviderConfig allows the operation Adopt to its namespace."""
+        login = await self._find_login(self.resource.key)
+        if login is None:
+            return False
+        return permissions_of(login.provider, self.resource.namespace, self.policy).allows_operation(Operation.ADOPT)
+
+    async def find_owned(self, names: Collection[TypedName], objects: Objects) -> frozenset[TypedName]:
+        """Return those of the objects that belong to the planning resource's namespace, by a claim or a container's."""
+        owners = OwnerLookup(self.get, self.account, self.resource.namespace)
+        is_current = partial(_is_current, objects)
+        owned = set[TypedName]()
+        for object_type, name in names:
+            action = replace(_grant_on(namespace_class_of(object_type), name.parts), arguments=name.arguments)
+            if await owners.is_owner(action, is_current):
+                owned.add((object_type, name))
+        return frozenset(owned)
+
     async def find_role(self, rule: GrantRule) -> str | None:
         """Return the role with which the holder of a rule makes its grants, or None if that is unknown.
 
@@ -386,24 +405,25 @@ async def _is_refused_by_owner(owners: OwnerLookup, objects: Objects, touched: T
 
     If a table is dropped and another team creates one with the same name, the old claim must not give access to it.
     """
-
-    async def is_current(claim: ClaimSpec) -> bool:
-        """Return False if the object with the claimed name is listed, but not with the creation time in the proof."""
-        identity = claim.identity.identity
-        if not isinstance(identity.name, Name):
-            return True
-        listed_types = {
-            object_type
-            for object_type, _ in objects.listings
-            if namespace_class_of(object_type) == identity.namespace_class
-        }
-        creation_times = {objects.created_on(object_type, identity.name) for object_type in listed_types} - {None}
-        if not creation_times:
-            return True
-        return claim.ownership is not None and claim.ownership.created_on in creation_times
-
     answer = await owners.ask(touched)
+    is_current = partial(_is_current, objects)
     return answer.consent is Consent.REFUSED or await owners.find_outdated(touched, is_current) is not None
+
+
+async def _is_current(objects: Objects, claim: ClaimSpec) -> bool:
+    """Return False if the object with the claimed name is listed, but not with the creation time in the proof."""
+    identity = claim.identity.identity
+    if not isinstance(identity.name, Name):
+        return True
+    listed_types = {
+        object_type
+        for object_type, _ in objects.listings
+        if namespace_class_of(object_type) == identity.namespace_class
+    }
+    creation_times = {objects.created_on(object_type, identity.name) for object_type in listed_types} - {None}
+    if not creation_times:
+        return True
+    return claim.ownership is not None and claim.ownership.created_on in creation_times
 
 
 def _grant_on(object_class: str, name: Parts) -> TouchedObject:

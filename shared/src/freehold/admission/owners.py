@@ -234,6 +234,21 @@ class OwnerLookup:
                 return claim
         return None
 
+    async def is_owner(self, touched: TouchedObject, is_current: Callable[[ClaimSpec], Awaitable[bool]]) -> bool:
+        """Return True if the nearest verified claim on an object or its containers is the requester's.
+
+        If an administrator has replaced a team's role with another of that name, the team's claim no longer counts.
+        `is_current` observes the object of a claim.
+        """
+        for claim in await self._read_claims(touched, include_own=True) or ():
+            if not claim.is_verified:
+                continue
+            if not await self._belongs_to_requester(claim):
+                return False
+            if await is_current(claim):
+                return True
+        return False
+
     async def find_owner(self, touched: TouchedObject) -> ClaimSpec | None:
         """Return the nearest claim that is verified, is being created or is the requester's, or None.
 

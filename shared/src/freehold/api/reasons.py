@@ -130,9 +130,9 @@ class Reason(StrEnum):
     the namespace that owns the source, or clone only a part without objects of other namespaces.
     """
     RESOURCE_ALREADY_EXISTS = "ResourceAlreadyExists"
-    """The object, or a grant that a rule selects, exists and no resource manages it. Remedy: Choose another name, or
-    set `managementPolicies.adoptionPolicy: adopt`. If you drop or revoke it instead, `freehold.dev/reconcile-now`
-    retries at once."""
+    """The object, or a grant that a rule selects, exists and no resource manages it. Remedy: To manage an object,
+    set `managementPolicies.adoptionPolicy: adopt`. For a grant, follow the message. If you drop or revoke it instead,
+    `freehold.dev/reconcile-now` retries at once."""
     OWNED_BY_ANOTHER_ROLE = "OwnedByAnotherRole"
     """The new object is owned by another role, usually because of a future OWNERSHIP grant. Remedy: Use a role
     that inherits the owner, or run the statement in the message."""

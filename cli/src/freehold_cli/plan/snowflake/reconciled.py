@@ -202,6 +202,9 @@ class Reconciled:
         """Yield the warnings that a user would find in the Events and the status of the resource after the apply."""
         yield from self.recorded.notes
         yield from (_format_event(event) for event in self.events if event.reason in _NOTE_EVENTS)
+        if KINDS[self.resource.kind].is_grant_rule:
+            # No statement shows these grants, but a later removal revokes them.
+            yield from (_format_event(event) for event in self.events if event.reason == Reason.ADOPTED)
         writer = self.outcome.writer
         if not writer or self.resource.deleting:
             return

@@ -21,10 +21,10 @@ from freehold.snowflake.model.fields import identifying, object_name, ref
 class ManagementPolicies(Model):
     """Policies that control how Freehold manages the object."""
 
-    adoption_policy: Literal["adopt", "fail-if-exists"] = "fail-if-exists"
+    adoption_policy: Literal["adopt", "fail-if-exists"] | None = None
     """Action to take if the object already exists and this resource has not owned one yet. adopt takes ownership.
-    fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the existing grants that it
-    selects, and revokes them on removal.
+    fail-if-exists leaves it unchanged and reports an error. Defaults to fail-if-exists, except that an existing grant
+    is adopted if the namespace may adopt, or owns the granted role or object. An adopted grant is revoked on removal.
     """
     assume_applied: bool = False
     """If true, values that Snowflake does not return, such as secrets, are not sent when the object is adopted. They

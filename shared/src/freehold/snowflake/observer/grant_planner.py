@@ -12,7 +12,7 @@ from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Binding, Name
 from freehold.claims.model import ClonePeriod, Proof
 from freehold.snowflake.grants.entries import Parts, Selector
-from freehold.snowflake.grants.grant import ROLE_TYPES, Grant, Grantee
+from freehold.snowflake.grants.grant import CONTAINER_TYPES, ROLE_TYPES, Grant, Grantee
 from freehold.snowflake.observer.future_grants import find_limits
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, find_classes, read_grantable
 from freehold.snowflake.observer.object_listings import ObjectListings
@@ -20,11 +20,11 @@ from freehold.snowflake.planner.grants import instances, lockouts, reports
 from freehold.snowflake.planner.grants.absence import find_absent
 from freehold.snowflake.planner.grants.clones import format_clones, possible_clones, update_clones
 from freehold.snowflake.planner.grants.decision import Action, Decision, decide
-from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, ListingKey, Objects
+from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, ListingKey, Objects, TypedName
 from freehold.snowflake.planner.grants.needed_listings import listings_for, listings_to_follow, listings_with
 from freehold.snowflake.planner.grants.reports import FutureGrantLimits
 from freehold.snowflake.planner.grants.rule import GrantRule
-from freehold.snowflake.planner.grants.selection import select
+from freehold.snowflake.planner.grants.selection import object_of, select
 from freehold.snowflake.planner.grants.undeclared import RoleGrants, Undeclared, find_undeclared
 
 
@@ -59,6 +59,12 @@ class Cluster(Protocol):
 
     async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
         """Return the `refused` of a rule."""
+
+    async def may_adopt(self) -> bool:
+        """Return True if the ProviderConfig of the resource allows adoption to its namespace."""
+
+    async def find_owned(self, names: Collection[TypedName], objects: Objects) -> frozenset[TypedName]:
+        """Return those of the objects that the namespace of the resource owns."""
 
 
 @dataclass(frozen=True)
@@ -115,6 +121,9 @@ class GrantPlanner:
         if clones := self.find_clones({grant.parts for each in existing for _, grant in each}):
             account = replace(account, clones=clones)
             decisions = decide(rules, (), account, proof)
+        if any(decision.conflicts for decision in decisions):
+            rules = await self._with_right_to_adopt(rules, decisions, account.objects, cluster)
+            decisions = decide(rules, (), account, proof)
         if contested := {grant_to for each in decisions for grant_to in each.contested}:
             # A proof precedes its GRANT, so the claims are read after the grants.
             has_moved = any(each.selection.trace.renamed or each.selection.trace.swapped for each in decisions)
@@ -124,7 +133,7 @@ class GrantPlanner:
             )
             others = await cluster.list_rules(grantees, only_bulk=only_bulk)
             others += _find_followers(cluster, grantees, rules, others, account.objects)
-            if any(decision.conflicts for decision in decisions):
+            if any(decision.conflicts or decision.adopted for decision in decisions):
                 account = await self._with_unrecorded_future_grants(others, account)
             account = await self._with_objects_of(contested, others, account)
             overlapping = [each for each in others if _may_concern(each, contested, account, has_moved=has_moved)]
@@ -165,6 +174,27 @@ class GrantPlanner:
         found = find_undeclared(listed, [*rules, *with_holders], account)
         typed = await find_classes((each.grant for each in found.steps), self.reader.observer.query)
         return replace(found, steps={each._replace(grant=typed.get(each.grant, each.grant)) for each in found.steps})
+
+    async def _with_right_to_adopt(
+        self, rules: Sequence[GrantRule], decisions: Sequence[Decision], objects: Objects, cluster: Cluster
+    ) -> list[GrantRule]:
+        """Return the rules with the facts that decide whether they may adopt the conflicts of their decisions."""
+        if await cluster.may_adopt():
+            return [replace(rule, may_adopt=True) for rule in rules]
+        names = {
+            object_of(decision.selection.grants[grantee, grant], grant)
+            for decision in decisions
+            for grantee, grant in decision.conflicts
+            if grant.parts
+        }
+        # The claim on a database or schema counts only while no other one has taken its name.
+        containers = {
+            (CONTAINER_TYPES[depth], name.parts[: depth - 1])
+            for _, name in names
+            for depth in range(1, len(name.parts))
+        }
+        owned = await cluster.find_owned(names, await self._load(objects, lambda _: containers))
+        return [replace(rule, owned=owned) for rule in rules]
 
     def _with_clones(self, rule: GrantRule, account: Account) -> GrantRule:
         """Return a rule with its `GrantRecord.clones`. They are recorded, because a clone's claim may end first."""

@@ -138,9 +138,11 @@ class Permissions:
 
     def check_operation(self, required: RequiredOperation) -> AccessDenial | None:
         """Return the denial of an operation, or None."""
-        if self._restricts_operations and required.operation not in (self.spec.allowed_operations or ()):
-            return self._deny_operation(required)
-        return None
+        return None if self.allows_operation(required.operation) else self._deny_operation(required)
+
+    def allows_operation(self, operation: Operation) -> bool:
+        """Return True if allowedOperations allows an operation."""
+        return not self._restricts_operations or operation in (self.spec.allowed_operations or ())
 
     @property
     def _restricts_operations(self) -> bool:

@@ -247,12 +247,11 @@ class ResourceRules:
         if not self.rules:
             return self._conclude(plan=None, problems=())
         rule_set = self._build_rule_set()
-        new_rules = [claimed for claimed in self.rules.values() if not claimed.current.is_applied]
         async with lock_contested_grantees(self.ctx.deps, self._managed.resource, self.rules.values()):
             try:
                 plan = await rule_set.converge()
             finally:
-                self._report_adopted(new_rules)
+                self._report_adopted(rule_set)
             blocked_removals = await self._finish_removals(plan, rule_set)
         await self._report_changes(plan, rule_set)
         await self._report_notices(plan, rule_set)
@@ -335,15 +334,12 @@ class ResourceRules:
             if blocked := reports.check_removed(decision):
                 yield blocked
 
-    def _report_adopted(self, new_rules: Sequence[ClaimedRule]) -> None:
-        """Record an Event for the rules that were not applied before, and have now adopted existing grants."""
-        adopted = []
-        for claimed in new_rules:
-            rule = claimed.current
-            if rule.is_applied and rule.record.proof and rule.record.proof.origin == "adopted":
-                adopted.append(str(rule))
+    def _report_adopted(self, rule_set: RuleSet) -> None:
+        """Record one Event that counts the existing grants which new rules have adopted."""
+        recorded = (grants for binding, grants in rule_set.adopted.items() if self.rules[binding].current.is_applied)
+        adopted = {grant_to for grants in recorded for grant_to in grants}
         if adopted:
-            self.ctx.writer.record_event(Reason.ADOPTED, f"adopted the existing grants of {format_names(adopted)}")
+            self.ctx.writer.record_event(Reason.ADOPTED, reports.adoption_note(adopted))
 
     async def _report_changes(self, plan: GrantPlan, rule_set: RuleSet) -> None:
         """Record Events for the GRANTs and REVOKEs of declared rules that were observed to be in effect."""

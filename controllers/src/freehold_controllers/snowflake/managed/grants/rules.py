@@ -41,6 +41,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.planner.grants.decision import Action, Decision, Step, next_steps
+from freehold.snowflake.planner.grants.listings import GrantTo
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.statements import Statement, build_statements
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -137,6 +138,7 @@ class RuleSet:
         not_before: Shared listings that were read after this monotonic time are acceptable for the first plan.
         in_flight: The statements of each rule that were sent earlier and could still run when the last plan began.
         forbidden: The GRANTs that are not sent, because they give access to code that the namespace may not run.
+        adopted: The existing grants that each new rule has adopted with the proof that was written to its claim.
     """
 
     deps: Dependencies
@@ -146,6 +148,7 @@ class RuleSet:
     not_before: float
     in_flight: dict[Binding, set[Pending]] = field(default_factory=dict)
     forbidden: set[Step] = field(default_factory=set)
+    adopted: dict[Binding, set[GrantTo]] = field(default_factory=dict)
 
     @cached_property
     def _attempt_time(self) -> datetime:
@@ -333,9 +336,10 @@ class RuleSet:
             # Write no proof. The object may still appear with grants of others, which the rule must not own.
             await claimed.handle.update(grant=GrantRecord(ineffective=ineffective))
             return
-        if decision.adopted and not claimed.current.is_applied:
+        if decision.adopted:
             # An adoption may send no statement, and so would miss the check that precedes each write.
             await claimed.client.authorize()
+            self.adopted[rule.binding] = decision.adopted
         consents = claimed.handle.spec.consents
         if rule.declared:
             consents = await self.cluster.find_consents(rule, plan.account.objects, claimed.handle.spec)
@@ -493,11 +497,12 @@ def _may_be_misled_by_rename(decision: Decision) -> bool:
     """Return True if a decision would be wrong in case one of its objects has just been renamed."""
     rule = decision.rule
     selection = decision.selection
-    found_unexpected_grants = decision.conflicts or decision.restored or decision.drifted or decision.lockout
+    found_unexpected_grants = decision.conflicts or decision.adopted
+    lacks_grants = decision.restored or decision.drifted or decision.lockout
     lost_objects = decision.absent or selection.trace.renamed or selection.departed
     # Under its new name, an object in `except` would match the pattern.
     may_grant_exception = decision.steps and any(selector.excluded for selector in rule.selectors)
-    return bool(found_unexpected_grants or lost_objects or may_grant_exception or not rule.declared)
+    return bool(found_unexpected_grants or lacks_grants or lost_objects or may_grant_exception or not rule.declared)
 
 
 def _needs_live_objects(plan: GrantPlan) -> bool:

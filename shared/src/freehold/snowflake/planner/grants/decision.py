@@ -9,16 +9,20 @@ A rule **selects** (`selection.py`) the grants that its selectors match, whoever
 and cannot see. It follows its grantee and objects to other names (`instances.py`). A future rule selects its future
 grant, and the privilege on the objects created after that. Where a rule is refused, it selects only the objects that it
 selected before, and those that its own future grant has reached. A rule that was applied in a clone of its namespace
-selects nothing there that is older than the clone, such as the source after a swap, unless it adopts.
+selects nothing there that is older than the clone, such as the source after a swap, unless its spec has
+`adoptionPolicy: adopt`.
 
 A rule **keeps** (`kept_by`) what it selects if it has a proof, is permitted and is declared. Against the removal of
 another namespace's rule, it must also not be paused, its role must be able to make the grant, and its spec must
 have the current names.
 
-**A privilege is granted** (`_decide_grants`) if an applied rule selects it by name and the grantee lacks it. A rule is
-not applied while the grantee has a selected grant that no rule with a proof selects, unless it adopts that grant or the
-grant came with a clone of its namespace. A future or inherited grant is not made on a database with a schema in which
-the rule is refused.
+**A privilege is granted** (`_decide_grants`) if an applied rule selects it by name and the grantee lacks it. A future
+or inherited grant is not made on a database with a schema in which the rule is refused.
+
+**An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
+the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Any other existing grant is a
+*conflict*, and the whole rule is not applied. A grant needs no adoption if a rule with a proof selects it, or if it
+came with a clone of the namespace.
 
 **A lock-out is kept** (`lockouts.py`). A *membership* is the grant of a role of any type. If it was observed and is
 missing while its role and member are the same objects, it is only reported, unless the resource has `driftPolicy:
@@ -108,6 +112,7 @@ class Decision:
         absent: The grantee, object or container that the rule waits for, if there is one.
         is_refused: The grant of the rule on a database is not made, because it would apply in a refused schema.
         conflicts: The existing grants that keep the rule from being applied.
+        adopted: The existing grants that become the rule's own with the proof in `record`.
         before_clone: The grants that are not made, because their objects are older than the clone that they are in.
         restored: The missing grants that were revoked outside Freehold, and that the steps make again.
         revoked_by_hand: The privileges among them whose object and grantee were not replaced.
@@ -126,6 +131,7 @@ class Decision:
     absent: Absent | None = None
     is_refused: bool = False
     conflicts: set[GrantTo] = field(default_factory=set)
+    adopted: set[GrantTo] = field(default_factory=set)
     before_clone: set[Grant] = field(default_factory=set)
     restored: set[Grant] = field(default_factory=set)
     revoked_by_hand: set[Grant] = field(default_factory=set)
@@ -141,20 +147,18 @@ class Decision:
         return self.selection.rule
 
     @property
-    def adopted(self) -> bool:
-        """True if the rule owns its grants by adoption, and not because it made them."""
-        return self.record.proof is not None and self.record.proof.origin == "adopted"
-
-    @property
     def contested(self) -> Collection[GrantTo]:
         """The grants for which the rules of other resources could change this decision, and so must be read.
 
-        Another rule may keep a grant that this one would revoke, or own a grant that this one sees as a conflict.
+        Another rule may keep a grant that this one would revoke, or own a grant that this one sees as a conflict. It
+        may also own one that this one adopts without being asked to.
         """
         wants_to_revoke = self.awaited or self.protected or any(not step.action.is_grant for step in self.steps)
         if wants_to_revoke:
             return self.selection.grants.keys()
-        return self.conflicts
+        if self.rule.adopts:
+            return self.conflicts
+        return self.conflicts | self.adopted
 
 
 def decide(rules: Sequence[GrantRule], others: Sequence[GrantRule], account: Account, proof: Proof) -> list[Decision]:
@@ -300,7 +304,7 @@ def _try_to_add_proof(decision: Decision, proven: _ProvenRules, account: Account
     """Give a new rule its proof in the decision, or note the existing grants or swapped objects that prevent it.
 
     A rule with a proof revokes all that it selects when it is removed. So if somebody has granted SELECT on one table
-    by hand, a new rule on all tables gets no proof, and grants nothing, unless it adopts that grant.
+    by hand, a new rule on all tables gets no proof, and grants nothing, unless it may adopt that grant.
     """
     rule = decision.rule
     record = rule.record.model_copy(update={"revoked": None, "applied": None, "created_on": proven.initial_times(rule)})
@@ -308,17 +312,30 @@ def _try_to_add_proof(decision: Decision, proven: _ProvenRules, account: Account
     unowned = _unowned_grants(selection, proven, account)
     # With a proof, the rule would follow copies that left their clone before it was applied.
     decision.before_clone = _grants_on_swapped_objects(selection)
-    if unowned and rule.adopts:
-        origin = "adopted"
-    elif unowned or decision.absent or decision.before_clone:
-        # An absent container may still appear with grants, as after a rename.
-        decision.conflicts = unowned
+    decision.conflicts = {grant_to for grant_to in unowned if not _may_adopt(selection, grant_to)}
+    # An absent container may still appear with grants, as after a rename.
+    must_wait = (decision.absent or decision.before_clone) and not (unowned and rule.adopts)
+    if decision.conflicts or must_wait:
         return
-    else:
-        origin = "created"
+    decision.adopted = unowned
+    origin = "adopted" if unowned else "created"
     decision.record = record.model_copy(update={"proof": proof.model_copy(update={"origin": origin})})
     selection.rule = replace(rule, record=decision.record)
     decision.selection = selection
+
+
+def _may_adopt(selection: Selection, grant_to: GrantTo) -> bool:
+    """Return True if a new rule may make an existing grant its own, and so revoke it later.
+
+    Owning the grantee is not enough. A team could otherwise take away what an administrator has granted to its role.
+    """
+    rule = selection.rule
+    if rule.adopts:
+        return True
+    if rule.fails_if_exists:
+        return False
+    _, grant = grant_to
+    return rule.may_adopt or object_of(selection.grants[grant_to], grant) in rule.owned
 
 
 def _unowned_grants(selection: Selection, proven: _ProvenRules, account: Account) -> set[GrantTo]:

@@ -16,6 +16,7 @@ from freehold.api.annotations import ABANDON
 from freehold.api.blocked import Blocked, Retry
 from freehold.api.common import NOT_FOUND
 from freehold.api.lockouts import Lockout
+from freehold.api.messages import RemedyByReader
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import join_exact, qualified
 from freehold.base.identity import Identity, Name, digest, is_entry
@@ -318,12 +319,30 @@ def _check_existing_grants(decisions: Sequence[Decision]) -> Blocked | None:
     rules = format_names([str(decision.rule) for decision in decisions if decision.conflicts])
     verb = "exists" if len(conflicts) == 1 else "exist"
     pronoun = "it" if len(conflicts) == 1 else "them"
+    problem = (
+        f"{rules} is not applied, because {pluralize(len(conflicts), 'grant')} that it selects already {verb} and no "
+        f"resource manages {pronoun}: {_format_grants(conflicts)}."
+    )
+    if any(decision.rule.fails_if_exists for decision in decisions):
+        remedy = f"Remove managementPolicies.adoptionPolicy, which is fail-if-exists, or revoke {pronoun}."
+        return Blocked(Reason.RESOURCE_ALREADY_EXISTS, problem, remedy=remedy)
     return Blocked(
         Reason.RESOURCE_ALREADY_EXISTS,
-        f"{rules} is not applied, because {pluralize(len(conflicts), 'grant')} that it selects already {verb} and no "
-        f"resource manages {pronoun}: {_format_grants(conflicts)}.",
-        remedy="To manage existing grants, set managementPolicies.adoptionPolicy to adopt. Removing the rule then "
-        "revokes them.",
+        f"{problem} This namespace may not adopt, and does not own the granted role or object.",
+        remedy=RemedyByReader(
+            f"Add Adopt to allowedOperations of the ProviderConfig, revoke {pronoun}, or leave {pronoun} out of the "
+            "spec.",
+            tenant=f"Leave {pronoun} out of the spec, or ask an administrator to revoke {pronoun} or to add Adopt to "
+            "allowedOperations of the ProviderConfig.",
+        ),
+    )
+
+
+def adoption_note(adopted: Collection[GrantTo]) -> str:
+    """Return the Event for the existing grants that the rules of a resource have adopted."""
+    return (
+        f"adopted {pluralize(len(adopted), 'existing grant')}, which a removal from the manifest would revoke: "
+        f"{_format_grants(adopted)}"
     )
 
 

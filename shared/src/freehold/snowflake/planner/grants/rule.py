@@ -39,7 +39,10 @@ class GrantRule:
             the rule does not count as declared, and gives up only the grants that reach them.
         grantable: The namespace classes and names of all objects that the rule's role owns or has the grant option
             on. None if the role may grant on any object, or if that is unknown.
-        adopts: Existing grants become the rule's own.
+        adopts: The spec asks for adoption. All existing grants become the rule's own, even on a swapped source.
+        fails_if_exists: The spec forbids adoption.
+        may_adopt: The ProviderConfig allows adoption to the namespace. It is looked up only for existing grants.
+        owned: The objects of existing grants that the namespace owns. They are looked up only without `may_adopt`.
         restores: A grant that was revoked outside Freehold is made again.
         keeps_lockouts: A membership that was revoked outside Freehold is not granted again, even with `restores`.
         corrects: Other changes outside Freehold are reverted.
@@ -57,6 +60,9 @@ class GrantRule:
     withdrawn: tuple[Parts, ...] = ()
     grantable: frozenset[tuple[str, Parts]] | None = None
     adopts: bool = False
+    fails_if_exists: bool = False
+    may_adopt: bool = False
+    owned: frozenset[tuple[str, Name]] = frozenset()
     restores: bool = True
     keeps_lockouts: bool = False
     corrects: bool = True

@@ -74,10 +74,9 @@ spec:
               glueCatalogID: {maxLength: 1024, pattern: '^[^\s,{}\[\]]+$', type: string}
               glueRegion: {maxLength: 64, pattern: '^[^\s,{}\[\]]+$', type: string}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

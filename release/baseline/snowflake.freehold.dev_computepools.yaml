@@ -76,10 +76,9 @@ spec:
               initiallySuspended: {type: boolean}
               instanceFamily: {maxLength: 64, pattern: '^[A-Z][A-Z0-9_]*$', type: string}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -29,10 +29,9 @@ spec:
                 required: [name]
                 type: object
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -111,10 +111,9 @@ spec:
                 minItems: 1
                 type: array
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

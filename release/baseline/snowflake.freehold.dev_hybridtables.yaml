@@ -237,10 +237,9 @@ spec:
                 x-kubernetes-validations:
                 - {rule: '(has(self.policy) ? 1 : 0) + (has(self.policyRef) ? 1 : 0) == 1'}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -192,10 +192,9 @@ spec:
                 x-kubernetes-validations:
                 - {rule: '(has(self.formatName) ? 1 : 0) + (has(self.formatRef) ? 1 : 0) + (has(self.options) ? 1 : 0) == 1'}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -114,10 +114,9 @@ spec:
               idleAutoShutdownTimeSeconds: {format: int64, maximum: 259200, minimum: 60, type: integer}
               mainFile: {maxLength: 1024, minLength: 1, type: string}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

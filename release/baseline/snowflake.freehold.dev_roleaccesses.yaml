@@ -92,10 +92,9 @@ spec:
                 maxItems: 1000
                 type: array
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   createOrAlter: {type: boolean}

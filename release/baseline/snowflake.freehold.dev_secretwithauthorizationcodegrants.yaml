@@ -80,10 +80,9 @@ spec:
                 enum: [Delete, Orphan]
                 type: string
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -24,10 +24,9 @@ spec:
                 type: string
               granteeNamespace: {maxLength: 63, pattern: '^[a-z0-9][-a-z0-9]*$', type: string}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   createOrAlter: {type: boolean}

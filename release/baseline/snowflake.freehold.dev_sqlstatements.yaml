@@ -32,10 +32,9 @@ spec:
               execute: {maxLength: 100000, minLength: 1, type: string}
               idempotent: {default: false, type: boolean}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   createOrAlter: {type: boolean}

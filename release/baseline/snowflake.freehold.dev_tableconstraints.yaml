@@ -56,10 +56,9 @@ spec:
                 x-kubernetes-validations:
                 - {rule: '(has(self.referencesTableName) ? 1 : 0) + (has(self.referencesTableRef) ? 1 : 0) == 1'}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -93,10 +93,9 @@ spec:
               lastName: {maxLength: 255, type: string}
               loginName: {maxLength: 255, minLength: 1, type: string}
               managementPolicies:
-                default: {adoptionPolicy: fail-if-exists, assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
+                default: {assumeApplied: false, driftPolicy: keep-lockouts, observeOnly: false}
                 properties:
                   adoptionPolicy:
-                    default: fail-if-exists
                     enum: [adopt, fail-if-exists]
                     type: string
                   assumeApplied: {default: false, type: boolean}

@@ -108,14 +108,14 @@ spec:
                 description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: Action to take if the object already exists and this resource has not owned one yet. adopt
-                      takes ownership. fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the
-                      existing grants that it selects, and revokes them on removal.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
-                    default: fail-if-exists
+                    description: Action to take if the object already exists and this resource has not owned one yet. adopt
+                      takes ownership. fail-if-exists leaves it unchanged and reports an error. Defaults to fail-if-exists,
+                      except that an existing grant is adopted if the namespace may adopt, or owns the granted role or object.
+                      An adopted grant is revoked on removal.
                   driftPolicy:
                     description: Action to take if the object was changed outside Freehold. keep-lockouts reverts the change,
                       but only reports a lock-out, such as a disabled user, a removed key or a revoked role. correct reverts
@@ -144,7 +144,6 @@ spec:
                       supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
-                  adoptionPolicy: fail-if-exists
                   driftPolicy: keep-lockouts
                   observeOnly: false
               granteeNamespace:

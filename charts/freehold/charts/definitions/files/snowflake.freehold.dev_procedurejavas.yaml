@@ -110,14 +110,14 @@ spec:
                 description: Policies for adoption, drift, observation and updates.
                 properties:
                   adoptionPolicy:
-                    description: Action to take if the object already exists and this resource has not owned one yet. adopt
-                      takes ownership. fail-if-exists leaves it unchanged and reports an error. A grant resource adopts the
-                      existing grants that it selects, and revokes them on removal.
                     enum:
                     - adopt
                     - fail-if-exists
                     type: string
-                    default: fail-if-exists
+                    description: Action to take if the object already exists and this resource has not owned one yet. adopt
+                      takes ownership. fail-if-exists leaves it unchanged and reports an error. Defaults to fail-if-exists,
+                      except that an existing grant is adopted if the namespace may adopt, or owns the granted role or object.
+                      An adopted grant is revoked on removal.
                   assumeApplied:
                     description: If true, values that Snowflake does not return, such as secrets, are not sent when the object
                       is adopted. They are sent when they change.
@@ -159,7 +159,6 @@ spec:
                       supports it and no setting omitted from the spec would be lost. Defaults to false.
                 type: object
                 default:
-                  adoptionPolicy: fail-if-exists
                   assumeApplied: false
                   driftPolicy: keep-lockouts
                   observeOnly: false

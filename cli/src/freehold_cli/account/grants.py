@@ -9,9 +9,11 @@ from freehold.base.identity import Name
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal, merge, with_imported_privileges
 from freehold.snowflake.grants import entries
 from freehold.snowflake.grants.grant import Grant
+from freehold.snowflake.grants.levels import SCHEMA_CONTENTS
 from freehold.snowflake.grants.object_scope import ObjectScope
 from freehold.snowflake.kinds.registry import KINDS, kind_of
 from freehold.snowflake.model.observation import Row
+from freehold.snowflake.sql.requirements import EDITION_BY_TYPE
 from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold_cli.account.gaps import Gap
 from freehold_cli.account.grant_listings import GrantReader, Listing
@@ -157,7 +159,14 @@ class AccountGrants:
         for schema in inventory.objects.get("SCHEMA", ()):
             if Listing.futures_in(schema.parts) in self.reader.failed:
                 unread.add(schema.parts[0])
-        return Objects(inventory, without_future_grants, unread)
+        return Objects(inventory, without_future_grants, unread, await self._find_unsupported_types(types))
+
+    async def _find_unsupported_types(self, future_types: Collection[str]) -> set[str]:
+        """Return the types of a level that have no future grant, if the edition explains why none of them has."""
+        lacking = set(SCHEMA_CONTENTS).difference(future_types)
+        if lacking and lacking <= EDITION_BY_TYPE.keys() and await self.inventory.is_standard_edition():
+            return lacking
+        return set()
 
     async def _list(self, listed: ListedType, containers: Sequence[tuple[str, ...]]) -> list[ListedObject]:
         listings = await self.progress.map(STEP, lambda each: self.inventory.objects(listed, each), containers)

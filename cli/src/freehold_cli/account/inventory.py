@@ -21,6 +21,7 @@ from freehold.base.text import format_names
 from freehold.snowflake.access.listed_grant import ListedGrant
 from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, STATEMENT_TIMED_OUT, SnowflakeError
+from freehold.snowflake.client.reads import edition
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT, ShowScope
 from freehold.snowflake.grants import entries
 from freehold.snowflake.grants.grant import CONTAINER_TYPES
@@ -129,6 +130,15 @@ class Inventory:
     def gaps(self) -> list[Gap]:
         """The `failures`, sorted."""
         return sorted(self.failures.values())
+
+    async def is_standard_edition(self) -> bool:
+        """Return True if the account is known to lack the types of Enterprise Edition."""
+        try:
+            return await edition.is_standard_edition(self._reader.query)
+        except SnowflakeError as error:
+            if not is_refusal(error):
+                raise
+            return False
 
     def has_gap(self, listed: Kind | ListedType, within: tuple[str, ...] = ()) -> bool:
         """Return True if the listings so far may lack an object of a type, anywhere or `within` a container."""
@@ -391,8 +401,10 @@ class Objects:
         without_future_grants: Each type and schema for which no role has a future grant on the schema. Only there does
             a future grant on the database apply ("Considerations" for future grants in the Snowflake documentation).
         unread_databases: The databases for which these facts are incomplete, because a listing has failed.
+        unsupported_types: The types of a level that the edition lacks. It is asked only if that decides about `types`.
     """
 
     inventory: entries.Inventory = field(default_factory=entries.Inventory)
     without_future_grants: Collection[tuple[str, entries.Parts]] = frozenset()
     unread_databases: Collection[str] = frozenset()
+    unsupported_types: Collection[str] = frozenset()

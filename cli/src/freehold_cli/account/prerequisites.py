@@ -8,7 +8,8 @@ from freehold.base import sql
 from freehold.base.sql import Sql
 from freehold.catalog.prerequisites import Prerequisite
 from freehold.snowflake.client.client import inherited_roles
-from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, SnowflakeError
+from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.client.reads.edition import is_standard_edition
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.requirements import Requirement
 from freehold_cli.account.gaps import is_refusal
@@ -17,7 +18,6 @@ Query = Callable[[Sql], Awaitable[Sequence[Row]]]
 
 _EDITIONS = frozenset({Requirement.ENTERPRISE, Requirement.BUSINESS_CRITICAL})
 _CURRENT_WAREHOUSE = sql.keywords("SELECT CURRENT_WAREHOUSE() AS WAREHOUSE_NAME")
-_NEEDS_ENTERPRISE = sql.keywords("SHOW MASKING POLICIES LIKE 'FREEHOLD' IN ACCOUNT")
 
 
 async def without_provided(
@@ -35,7 +35,7 @@ async def without_provided(
     provided = set()
     if Requirement.WAREHOUSE in asked and (warehouse or await _has_default_warehouse(query)):
         provided.add(Requirement.WAREHOUSE)
-    if asked & _EDITIONS and not await _is_standard_edition(query):
+    if asked & _EDITIONS and not await is_standard_edition(query):
         provided |= _EDITIONS
     acting = {need: need.use_role or role for need in prerequisites if need.requirement is Requirement.ACCOUNTADMIN}
     administrators = {name for name in sorted(set(acting.values())) if await _may_be_accountadmin(query, name)}
@@ -64,13 +64,3 @@ async def _may_be_accountadmin(query: Query, role: str) -> bool:
 async def _has_default_warehouse(query: Query) -> bool:
     (row,) = await query(_CURRENT_WAREHOUSE)
     return bool(row["warehouse_name"])
-
-
-async def _is_standard_edition(query: Query) -> bool:
-    try:
-        await query(_NEEDS_ENTERPRISE)
-    except SnowflakeError as error:
-        if error.number not in FEATURE_ABSENT_NUMBERS:
-            raise
-        return True
-    return False

@@ -26,6 +26,8 @@ from freehold.snowflake.grants.grant import (
     parse_row,
     show_grants_for,
 )
+from freehold.snowflake.grants.levels import SUBTYPES
+from freehold.snowflake.grants.object_scope import subtype_columns
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.observation import Row, parse_argument_types
@@ -60,6 +62,8 @@ def _listed_as(kind: Kind) -> set[str]:
     names = {kind.type.plural or plural(kind.type.keyword)}
     if kind.securable in SECURABLES:
         names |= {SECURABLES[kind.securable].plural, f"USER {SECURABLES[kind.securable].plural}"}
+    if kind.securable in SUBTYPES:
+        names.add(SECURABLES[SUBTYPES[kind.securable]].plural)
     return names | {"OBJECTS"} if class_of(kind.securable) == "TABLE" else names
 
 
@@ -107,6 +111,7 @@ def object_row(changes: Changes, original: ObjectName, new: NewObject) -> Row | 
         return None
     *container, name = current.parts
     row = {**new.row, "name": name, **dict(zip(("database_name", "schema_name"), container, strict=False))}
+    row |= subtype_columns(new.kind.securable)
     if current.arguments is not None:
         # SHOW quotes the containers only of functions and procedures.
         row |= {"arguments": with_arguments(name, current.arguments), "schema_name": quote(container[1])}

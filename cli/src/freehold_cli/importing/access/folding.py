@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from freehold.api.access import WILDCARD
 from freehold.snowflake.grants.entries import Entry, Parts, is_pattern
 from freehold.snowflake.grants.grant import Grant, depth_of
-from freehold.snowflake.grants.levels import LEVELS
+from freehold.snowflake.grants.levels import BASE_TYPES, LEVELS, SUBTYPES, normalize_types
 from freehold.snowflake.kinds.grants.role_access import MAX_EXCEPTIONS
 from freehold_cli.account.inventory import Objects
 
@@ -54,9 +54,9 @@ class _Folding:
         schemas = sorted({*(each for each in containers if each[1:]), *self._schemas_in(databases)})
         for level in sorted(LEVELS["SCHEMA"], key=lambda each: -len(LEVELS["SCHEMA"][each])):
             for database in databases:
-                self._add_for_database(Entry(self._role, "SCHEMA", (*database, WILDCARD), level))
+                self._add_for_database(self._level_entry((*database, WILDCARD), level))
             for schema in schemas:
-                self._add(Entry(self._role, "SCHEMA", schema, level))
+                self._add(self._level_entry(schema, level))
         for (object_type, container), privileges in sorted(self._future.items()):
             if len(container) == 1:
                 self._fold_database(object_type, container, privileges)
@@ -66,6 +66,23 @@ class _Folding:
         self._fold_single_objects()
         remaining = sorted(self._uncovered.values(), key=lambda each: (*each[:-1], each.arguments or ()))
         return Folded(tuple(self._entries), tuple(remaining))
+
+    def _level_entry(self, schemas: Parts, level: str) -> Entry:
+        """Return a level on schemas for tables, views, and each other type that the role has wherever it has those.
+
+        A role that cannot read dynamic tables today must not gain them through its import.
+        """
+        base = Entry(self._role, "SCHEMA", schemas, level, types=BASE_TYPES)
+        types = list(BASE_TYPES)
+        for subtype in SUBTYPES:
+            entry = replace(base, types=(subtype,))
+            if self._is_listed(entry) and self._places_of_missing(entry) <= self._places_of_missing(base):
+                types.append(subtype)
+        return replace(base, types=normalize_types(types))
+
+    def _places_of_missing(self, entry: Entry) -> set[Parts]:
+        """Return the databases and schemas on or in which the role lacks a grant that the entry means."""
+        return {grant.parts[:2] for grant in self._missing(entry)}
 
     def _schemas_in(self, databases: Iterable[Parts]) -> Iterator[Parts]:
         names = (each for database in databases for each in self._find("SCHEMA", (*database, WILDCARD)))
@@ -94,7 +111,8 @@ class _Folding:
             return
         covered = self._uncovered.keys() & {each.canonical for each in entry.expand(self._objects.inventory)}
         if sum(each.future or each.type != "DATABASE" for each in covered) >= at_least:
-            self._entries.append(entry)
+            has_every_type = not normalize_types((*entry.types, *self._objects.unsupported_types))
+            self._entries.append(replace(entry, types=()) if has_every_type else entry)
             for each in covered:
                 del self._uncovered[each]
 
@@ -106,7 +124,7 @@ class _Folding:
 
     def _irregular_schemas(self, entry: Entry) -> tuple[Parts, ...] | None:
         """Return the schemas that a pattern for a database must leave out, or None if it cannot be written."""
-        irregular = {each.parts[:2] for each in self._missing(entry)}
+        irregular = self._places_of_missing(entry)
         # Without the grants on the database itself, later schemas would get more than they get now.
         is_possible = len(irregular) <= MAX_EXCEPTIONS and all(each[1:] and not is_pattern(each) for each in irregular)
         return tuple(sorted(irregular)) if is_possible else None

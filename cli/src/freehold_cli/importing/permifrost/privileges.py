@@ -1,7 +1,8 @@
 """The privileges of a Permifrost role as entries of a RoleAccess.
 
 Permifrost lists a database, a schema and the schema's tables separately. A level on a schema includes all three, so
-it is used only where the role has all three.
+it is used only where the role has all three. Its `types` are tables and views, because Permifrost grants on no
+future objects of other types.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from typing import Any
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identifiers import InvalidName, join_exact
 from freehold.snowflake.grants.entries import Parts
-from freehold.snowflake.grants.levels import LEVELS, SCHEMA_CONTENTS
+from freehold.snowflake.grants.levels import BASE_TYPES, LEVELS
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold_cli.importing.permifrost.file import Definition, PermifrostFile, Role
 from freehold_cli.importing.permifrost.names import object_name, parse_pattern
@@ -43,7 +44,7 @@ def convert_privileges(file: PermifrostFile, definitions: Sequence[Definition[Ro
             yield "databases", {"name": join_exact(parts), "level": _LEVEL_NAMES[level]}
     for parts, level in combined.items():
         if level:
-            yield "schemas", {"name": join_exact(parts), "level": _LEVEL_NAMES[level]}
+            yield "schemas", {"name": join_exact(parts), "level": _LEVEL_NAMES[level], "types": list(BASE_TYPES)}
         if (own := schemas.get(parts, _NONE)) > level:
             yield "schemas", {"name": join_exact(parts), "privileges": list(LEVELS["SCHEMA"][_LEVEL_NAMES[own]])}
     yield from _table_entries(tables, combined)
@@ -57,7 +58,7 @@ def _table_entries(tables: Mapping[Parts, int], combined: Mapping[Parts, int]) -
         is_all = parts[2] == WILDCARD
         given = combined[parts[:2]] if is_all else _NONE
         # The file does not say whether a single name is a view. Snowflake accepts ON TABLE for a view.
-        for object_type in SCHEMA_CONTENTS if is_all else ("TABLE",):
+        for object_type in BASE_TYPES if is_all else ("TABLE",):
             by_level = LEVELS[object_type]
             if not given or (level > given and by_level[_LEVEL_NAMES[level]] != by_level[_LEVEL_NAMES[given]]):
                 yield "objects", {"type": object_type, "name": join_exact(parts), "level": _LEVEL_NAMES[level]}

@@ -16,8 +16,10 @@ from freehold.base.identifiers import display_name, with_arguments
 from freehold.base.text import format_names, pluralize
 from freehold.snowflake.access.graph import Container, Privilege
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
+from freehold.snowflake.grants.levels import SCHEMA_CONTENTS, SUBTYPES
 from freehold.snowflake.sql.bindings import INHERITED
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
+from freehold.snowflake.sql.requirements import EDITION_BY_TYPE
 from freehold.snowflake.sql.securables import SECURABLES
 
 _MAX_NAMED_OBJECTS = 2
@@ -245,10 +247,17 @@ def _format_contents(targets: Collection[Grant]) -> str:
     future_types = {target.type for target in targets if target.future and not target.is_inherited}
     if future_types:
         covers_existing_types = bool(existing) and future_types >= existing_by_type.keys()
-        plurals = sorted(_plural(object_type) for object_type in future_types)
-        noun = "ones" if covers_existing_types else " and ".join(plurals)
+        noun = "ones" if covers_existing_types else _format_types(future_types)
         texts.append(f"and future {noun}" if texts else f"future {noun}")
     return ", ".join(texts)
+
+
+def _format_types(types: set[str]) -> str:
+    """Return a text such as `stages, tables and views`. The types of a whole level are just `tables and views`."""
+    if types.issuperset(object_type for object_type in SCHEMA_CONTENTS if object_type not in EDITION_BY_TYPE):
+        types = types - SUBTYPES.keys()
+    *leading, last = sorted(_plural(object_type) for object_type in types)
+    return f"{', '.join(leading)} and {last}" if leading else last
 
 
 def _format_objects(object_type: str, targets: Sequence[Grant], *, without_schema: bool = False) -> str:

@@ -21,6 +21,7 @@ from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
 Parts = tuple[str, ...]
 
 PRIVILEGE_SEPARATOR = " AND "
+_FOR_TYPES = " FOR "
 _MEMBER_OF = "AS MEMBER OF"
 _UNMATCHED_SCHEMA = "INFORMATION_SCHEMA"
 
@@ -98,6 +99,9 @@ class Inventory:
 
     def is_of_type(self, grant: Grant, object_type: str) -> bool:
         """Return True if ON ALL for a type applies to the object of a grant. The listings correct the grant's type."""
+        # Most schemas have no object of most types of a level.
+        if grant.type != object_type and not self.objects.get(object_type):
+            return False
         if namespace_class_of(grant.type) != namespace_class_of(object_type):
             return False
         name = Name(grant.parts, grant.arguments)
@@ -287,6 +291,7 @@ class Entry:
         privileges: Sorted privileges. A membership has the privilege of its `Grant`. OWNERSHIP is that of the future
             objects of the type, and `parts` is then the exact name of their container.
         excluded: Sorted patterns of the `except` field.
+        types: The result of `normalize_types` for a level on schemas.
     """
 
     role: Parts
@@ -296,6 +301,7 @@ class Entry:
     privileges: tuple[str, ...] = ()
     excluded: tuple[Parts, ...] = ()
     arguments: tuple[str, ...] | None = None
+    types: tuple[str, ...] = ()
 
     @property
     def future_ownership(self) -> Grant | None:
@@ -322,7 +328,8 @@ class Entry:
             return (own,)
         whole = tuple(each[:1] for each in self.excluded if set(each[1:]) <= {WILDCARD})
         contents = (
-            Selector(LEVELS[each][self.level], each, (*self.parts, WILDCARD), self.excluded) for each in SCHEMA_CONTENTS
+            Selector(LEVELS[object_type][self.level], object_type, (*self.parts, WILDCARD), self.excluded)
+            for object_type in self.types or SCHEMA_CONTENTS
         )
         child = own if is_pattern(self.parts[:1]) else None
         parent = Selector(PARENT_PRIVILEGES, "DATABASE", self.parts[:1], whole, parent_of=child)
@@ -357,6 +364,8 @@ class Entry:
         if MEMBER in self.privileges or self.type in ROLE_TYPES:
             return Binding((*head, f"{'TO' if MEMBER in self.privileges else _MEMBER_OF} {self.type}", name))
         given = f"LEVEL {self.level.upper()}" if self.level else PRIVILEGE_SEPARATOR.join(self.privileges)
+        if self.types:
+            given += _FOR_TYPES + PRIVILEGE_SEPARATOR.join(SECURABLES[object_type].plural for object_type in self.types)
         excluded = (piece for each in self.excluded for piece in (f"EXCEPT ON {self.type}", Name(each)))
         return Binding((*head, f"WITH {given} ON {self.type}", name, *excluded))
 
@@ -379,9 +388,12 @@ def parse_entry(name: Name | Binding | None) -> Entry | None:
     given, _, object_type = keywords.removeprefix("WITH ").rpartition(" ON ")
     if given == OWNERSHIP:
         object_type = type_for_plural(object_type.removeprefix("FUTURE ").rpartition(" IN ")[0]).keyword
-    level = given.removeprefix("LEVEL ").capitalize() if given.startswith("LEVEL ") else None
-    privileges = () if level else tuple(given.split(PRIVILEGE_SEPARATOR))
-    return Entry(role.parts, object_type, own.parts, level, privileges, tuple(e.parts for e in excluded), own.arguments)
+    entry = Entry(role.parts, object_type, own.parts, excluded=tuple(exception.parts for exception in excluded))
+    if not given.startswith("LEVEL "):
+        return replace(entry, privileges=tuple(given.split(PRIVILEGE_SEPARATOR)), arguments=own.arguments)
+    level, _, plurals = given.removeprefix("LEVEL ").partition(_FOR_TYPES)
+    types = tuple(type_for_plural(plural).keyword for plural in plurals.split(PRIVILEGE_SEPARATOR) if plural)
+    return replace(entry, level=level.capitalize(), types=types)
 
 
 def expand(selectors: Collection[Selector], inventory: Inventory) -> set[Grant]:

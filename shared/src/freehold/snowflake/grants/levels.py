@@ -1,8 +1,11 @@
-"""The access levels of RoleAccess. Read and Write are the sets that Permifrost 0.15 grants, as is Operate."""
+"""The access levels of RoleAccess.
+
+Read, Write and Operate are the sets that Permifrost 0.15 grants, except that Permifrost has no `SUBTYPES`.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 _READ_ROWS = ("SELECT",)
 _WRITE_ROWS = ("SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE", "REFERENCES")
@@ -10,17 +13,36 @@ _CREATE_IN_SCHEMA = tuple(
     f"CREATE {each}" for each in ("TABLE", "VIEW", "STAGE", "FILE FORMAT", "SEQUENCE", "FUNCTION", "PIPE")
 )
 
+BASE_TYPES = ("TABLE", "VIEW")
+
+SUBTYPES: Mapping[str, str] = {
+    "MATERIALIZED VIEW": "VIEW",
+    "DYNAMIC TABLE": "TABLE",
+    "ICEBERG TABLE": "TABLE",
+    "EXTERNAL TABLE": "TABLE",
+}
+"""The types that ON ALL and ON FUTURE treat apart, each with the base type whose SHOW also lists their objects.
+
+Event tables are no part of a level, because they have the logs of code that their readers may not be allowed to see.
+"""
+
 LEVELS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "WAREHOUSE": {"Use": ("USAGE",), "Operate": ("USAGE", "OPERATE", "MONITOR")},
     "DATABASE": {"Read": ("USAGE",), "Write": ("USAGE", "MONITOR", "CREATE SCHEMA")},
     "SCHEMA": {"Read": ("USAGE",), "Write": ("USAGE", "MONITOR", *_CREATE_IN_SCHEMA)},
     "TABLE": {"Read": _READ_ROWS, "Write": _WRITE_ROWS},
-    "VIEW": {"Read": _READ_ROWS, "Write": _READ_ROWS},
+    **{object_type: {"Read": _READ_ROWS, "Write": _READ_ROWS} for object_type in ("VIEW", *SUBTYPES)},
 }
 """The privileges on an object itself, by its type and the level."""
 
-SCHEMA_CONTENTS = ("TABLE", "VIEW")
-"""A level on a schema also gives that level on its present and future objects of these types."""
+SCHEMA_CONTENTS = (*BASE_TYPES, *SUBTYPES)
+"""A level on a schema also gives that level on its present and future objects of these types, or of its `types`."""
 
 PARENT_PRIVILEGES = ("USAGE",)
 """A level on a schema also gives these privileges on its database."""
+
+
+def normalize_types(types: Collection[str]) -> tuple[str, ...]:
+    """Return the `types` of a level in one order and without duplicates, or () if they leave no type out."""
+    ordered = tuple(object_type for object_type in SCHEMA_CONTENTS if object_type in types)
+    return () if ordered == SCHEMA_CONTENTS else ordered

@@ -28,7 +28,16 @@ _SUBTYPE_COLUMNS: Mapping[str, str] = {
     "is_iceberg": "ICEBERG TABLE",
     "is_materialized": "MATERIALIZED VIEW",
 }
-"""SHOW columns that flag an object which ON ALL treats as a different type."""
+"""SHOW columns that flag an object which ON ALL treats as a different type.
+
+Of two flags, the later one counts: a dynamic Iceberg table takes the grants on ICEBERG TABLES ("Create dynamic Apache
+Iceberg tables" in the Snowflake documentation).
+"""
+
+
+def subtype_columns(object_type: str) -> Row:
+    """Return the flag that an object has in the SHOW of its base type, such as `is_dynamic`. Most types have none."""
+    return {flag: "Y" for flag, subtype in _SUBTYPE_COLUMNS.items() if subtype == object_type}
 
 
 def subtypes_of(row: Row) -> list[str]:
@@ -80,7 +89,7 @@ class ObjectScope:
         if schema == "INFORMATION_SCHEMA" or row.get("is_builtin") == "Y" or str(row.get("kind")).endswith("TEMPORARY"):
             return False
         subtypes = subtypes_of(row)
-        return not subtypes or self.type.keyword in subtypes
+        return not subtypes or self.type.keyword == subtypes[-1]
 
     def parse_name(self, row: Row) -> Name:
         """Return the name of the object in a row of `query`.

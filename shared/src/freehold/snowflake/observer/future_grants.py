@@ -26,8 +26,13 @@ async def find_limits(
         listed = account.grants_of(rule.grantee)
         for grant in (e for each in rule.permitted_selectors for e in each.future_grants(account.objects.inventory)):
             (held if listed.find(grant) else missing).add(grant)
+    # A removed rule must not send a REVOKE for a future grant that it cannot have made.
+    unconfirmed = (selector for rule in rules if rule.may_have_unlisted_grants for selector in rule.selectors)
+    possible = (grant for selector in unconfirmed for grant in selector.future_grants(account.objects.inventory))
+    unsupported = frozenset(await reader.find_unsupported((*missing, *possible)))
+    missing -= unsupported
     if not missing:
-        return FutureGrantLimits()
+        return FutureGrantLimits(unsupported=unsupported)
     forbidden = set[Grant]()
     if failed is not None:
         forbidden = missing.intersection(failed) | await _find_forbidden(reader, account, missing.difference(failed))
@@ -35,7 +40,7 @@ async def find_limits(
     listed = account.grants_of(rules[0].grantee)
     on_databases = {each for each in (*held, *allowed, *listed.rows) if each.future and not each.parts[1:]}
     disabling = await _find_shut_out(reader.observer, allowed)
-    return FutureGrantLimits(frozenset(forbidden), frozenset(disabling), frozenset(on_databases))
+    return FutureGrantLimits(frozenset(forbidden), frozenset(disabling), frozenset(on_databases), unsupported)
 
 
 async def _find_shut_out(observer: Observer, futures: Collection[Grant]) -> set[Grant]:

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
+from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identifiers import InvalidName, printed_forms
 from freehold.base.identity import Name, namespace_class_of
@@ -20,6 +21,7 @@ from freehold.snowflake.client.errors import (
     SnowflakeError,
     unrecognized_row_error,
 )
+from freehold.snowflake.client.reads.edition import is_standard_edition
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector
@@ -51,9 +53,11 @@ from freehold.snowflake.observer.observer import Observer, granted_roles
 from freehold.snowflake.planner.grants.listings import GranteeGrants, GrantRow
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.undeclared import RoleGrants
+from freehold.snowflake.sql.requirements import EDITION_BY_TYPE
 from freehold.snowflake.sql.securables import CLASSES, INSTANCE, LISTED_TYPES
 
 _MAX_CACHED_ROWS = 50_000
+_EDITION_MAX_AGE_SECONDS = 24 * 3600
 _MIN_OBJECTS = 3
 """The number of objects from which the listing of their grantee is cheaper than a query for each."""
 
@@ -98,6 +102,7 @@ class GrantListings:
         default_factory=lambda: SharedReads(_count_rows, _MAX_CACHED_ROWS // 4)
     )
     demand: Demand = field(default_factory=Demand)
+    is_standard_edition: SharedReads[bool] = field(default_factory=SharedReads)
 
 
 @dataclass(frozen=True)
@@ -169,6 +174,26 @@ class GrantReader:
         if listed.complete:
             targets = _may_be_among(listed.unknown, targets) | unlisted
         return await self._add_objects(listed, grantee, targets, options=options)
+
+    async def find_unsupported(self, grants: Iterable[Grant]) -> set[Grant]:
+        """Return the grants on types that Standard Edition lacks, if the account has that edition.
+
+        The query fails there, so it is sent only once a day, and only if one of the grants has such a type.
+        """
+        candidates = {grant for grant in grants if grant.type in EDITION_BY_TYPE}
+        if not candidates:
+            return set()
+        account = self.observer.settings.account
+        not_before = monotonic() - _EDITION_MAX_AGE_SECONDS
+        read = partial(is_standard_edition, self.observer.query)
+        try:
+            is_standard = await self.shared.is_standard_edition.get(account, not_before, read)
+        except SnowflakeError as error:
+            if not is_unusable(error):
+                raise
+            # The GRANT shows whether the account has the type.
+            return set()
+        return candidates if is_standard else set()
 
     async def _may_be_hidden(self, grantee: Grantee, selectors: Collection[Selector]) -> bool:
         """Return True if a grantee that is not visible may exist, and the objects show its grants."""

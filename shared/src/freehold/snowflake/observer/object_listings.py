@@ -27,7 +27,8 @@ from freehold.snowflake.client.errors import (
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.grants.entries import Parts
 from freehold.snowflake.grants.grant import container_part, depth_of
-from freehold.snowflake.grants.object_scope import ObjectScope
+from freehold.snowflake.grants.levels import SUBTYPES
+from freehold.snowflake.grants.object_scope import ObjectScope, subtypes_of
 from freehold.snowflake.kinds.common.inherited_parameters import is_catalog_linked
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.observation import Row
@@ -136,8 +137,19 @@ class ObjectListings:
         """Return listings that were read after `not_before`, a monotonic time. A missing container has no objects.
 
         One that Snowflake cuts, refuses or does not finish is not `complete`. If it is `required`, this raises as
-        `list_objects` does.
+        `list_objects` does. The listing of a subtype, such as DYNAMIC TABLE, is a part of that of its base type.
         """
+        shown = {_base_key(key) for key in keys}
+        listings = await self._read_shown(observer, shown, not_before, {_base_key(key) for key in required})
+        return {
+            key: listings[key] if key in listings else listings[_base_key(key)].of_subtype(key[0])
+            for key in sorted(keys)
+        }
+
+    async def _read_shown(
+        self, observer: Observer, keys: Collection[ListingKey], not_before: float, required: Collection[ListingKey]
+    ) -> dict[ListingKey, Listing]:
+        """Like `read`, for the types that have a SHOW of their own."""
         ordered, now = sorted(keys), monotonic()
         not_before = min(not_before, now)
         sources = self._choose_sources(observer, ordered, not_before)
@@ -206,6 +218,12 @@ class ObjectListings:
                 return True
             is_known &= history.complete
         return False if is_known else None
+
+
+def _base_key(key: ListingKey) -> ListingKey:
+    """Return the key of the SHOW that has the objects of a listing."""
+    object_type, container = key
+    return SUBTYPES.get(object_type, object_type), container
 
 
 def is_unusable(error: SnowflakeError | InvalidName) -> bool:
@@ -311,7 +329,17 @@ async def _read_dropped(observer: Observer, object_type: str, container: Parts) 
 
 
 def _parse_listing(scope: ObjectScope, rows: Mapping[Name, Row]) -> Listing:
-    return _listing(rows, (name for name, row in rows.items() if scope.applies_to(row)))
+    listing = _listing(rows, (name for name, row in rows.items() if scope.applies_to(row)))
+    rows_by_subtype = defaultdict[str, dict[Name, Row]](dict)
+    for name in listing.skipped:
+        for subtype in subtypes_of(rows[name]):
+            if SUBTYPES.get(subtype) == scope.type.keyword:
+                rows_by_subtype[subtype][name] = rows[name]
+    subtypes = {
+        subtype: _parse_listing(replace(scope, type=LISTED_TYPES[subtype]), own_rows)
+        for subtype, own_rows in rows_by_subtype.items()
+    }
+    return replace(listing, subtypes=subtypes)
 
 
 def _listing(rows: Mapping[Name, Row], selectable: Iterable[Name]) -> Listing:

@@ -19,6 +19,7 @@ from freehold_devstack.snowflake.statements.grants.targets import (
     ROLE,
     SHARE,
     USER,
+    BulkSecurable,
     ExistingSecurable,
     FutureObjects,
 )
@@ -75,7 +76,12 @@ def is_in_edition(context: Context, privilege: str) -> bool:
 
 
 def check_edition(context: Context, privileges: Iterable[str], securable: ExistingSecurable | FutureObjects) -> None:
-    """Raise 391811 for a privilege whose feature the account's edition lacks."""
+    """Raise 391811 for a privilege whose feature the account's edition lacks, and 000002 for such a type.
+
+    The second is not documented for ON ALL and ON FUTURE. It is assumed, so that no client relies on their success.
+    """
+    if isinstance(securable, BulkSecurable) and not context.has_feature(securable.object_type.feature):
+        raise errors.unsupported(securable.object_type.kind)
     for privilege in privileges:
         if not is_in_edition(context, privilege):
             raise errors.unsupported_privilege(privilege, securable.kind)

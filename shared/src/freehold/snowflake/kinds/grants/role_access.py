@@ -43,7 +43,7 @@ from freehold.snowflake.grants.entries import (
     parse_entry,
 )
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grantee, depth_of
-from freehold.snowflake.grants.levels import LEVELS
+from freehold.snowflake.grants.levels import LEVELS, SCHEMA_CONTENTS, normalize_types
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
 from freehold.snowflake.kinds.grants._fields import Privilege
 from freehold.snowflake.kinds.grants.grant_ownership import GRANT_OWNERSHIP
@@ -134,10 +134,13 @@ class SchemaAccess(_Access):
     name: Annotated[_Dotted, Names("SCHEMA", "grantOn", split_exact)]
     """Name of the schema, as DATABASE.SCHEMA, in which * matches any characters. Case-sensitive."""
     level: Literal["Read", "Write"] | None = None
-    """Read gives USAGE on the schema and its database, and SELECT on present and future tables and views. Write adds
-    INSERT, UPDATE, DELETE, TRUNCATE and REFERENCES on the tables, MONITOR on the schema, and the privileges to create
-    tables, views, stages, file formats, sequences, functions and pipes.
+    """Read gives USAGE on the schema and its database, and SELECT on present and future tables, views, materialized
+    views, and dynamic, Iceberg and external tables. Write adds INSERT, UPDATE, DELETE, TRUNCATE and REFERENCES on the
+    type TABLE, MONITOR on the schema, and the privileges to create tables, views, stages, file formats, sequences,
+    functions and pipes.
     """
+    types: list[Annotated[str, OneOf(SCHEMA_CONTENTS)]] | None = _items(len(SCHEMA_CONTENTS), min_length=1)
+    """Limits the level to the objects of these types in the schema, such as TABLE and VIEW. Defaults to all of them."""
 
 
 class ObjectAccess(_Access):
@@ -150,7 +153,9 @@ class ObjectAccess(_Access):
     DATABASE.SCHEMA.NAME, * matches any characters, and a last part of * selects future objects.
     """
     level: Literal["Read", "Write"] | None = None
-    """For tables and views, the privileges that the same level on a schema gives on them."""
+    """For tables and views, the privileges that the same level on a schema gives on them. Only on the type TABLE does
+    Write give more than SELECT.
+    """
 
 
 class OwnedFutureObjects(Model):
@@ -336,6 +341,9 @@ def _access(object_type: str, item: Any, role: Parts, path: str) -> Entry:
             raise InvalidName("exactly one of level and privileges must be set")
         if item.level and object_type not in LEVELS:
             raise InvalidName(f"type {object_type} has no levels; list its privileges instead")
+        types = getattr(item, "types", None) or ()
+        if types and not item.level:
+            raise InvalidName("types requires a level, because privileges apply to the schema itself; remove it")
     privileges = set()
     for index, text in enumerate(item.privileges or ()):
         with errors_at(f"{path}.privileges[{index}]"):
@@ -345,7 +353,14 @@ def _access(object_type: str, item: Any, role: Parts, path: str) -> Entry:
             field_error(f"spec.{path}", "IMPORTED PRIVILEGES requires an account role and a name without *")
         )
     return Entry(
-        role, object_type, name.parts, item.level, tuple(sorted(privileges)), tuple(sorted(excluded)), name.arguments
+        role,
+        object_type,
+        name.parts,
+        item.level,
+        privileges=tuple(sorted(privileges)),
+        excluded=tuple(sorted(excluded)),
+        arguments=name.arguments,
+        types=normalize_types(types),
     )
 
 
@@ -480,6 +495,7 @@ def _imported_item(entry: Entry) -> dict[str, Any]:
         "name": with_arguments(join_exact(entry.parts), entry.arguments),
         "except": [join_exact(each) for each in entry.excluded],
         "level": entry.level,
+        "types": list(entry.types),
         "privileges": list(entry.privileges),
     }
     return {field: value for field, value in item.items() if value}

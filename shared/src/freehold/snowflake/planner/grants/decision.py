@@ -17,7 +17,8 @@ another namespace's rule, it must also not be paused, its role must be able to m
 have the current names.
 
 **A privilege is granted** (`_decide_grants`) if an applied rule selects it by name and the grantee lacks it. A future
-or inherited grant is not made on a database with a schema in which the rule is refused.
+or inherited grant is not made on a database with a schema in which the rule is refused. A pattern makes no future grant
+on a type that the account's edition lacks.
 
 **An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
 the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Any other existing grant is a

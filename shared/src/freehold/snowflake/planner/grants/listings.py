@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
@@ -59,6 +59,7 @@ class Listing:
         created: The `created_on` of the objects that have one.
         complete: False if the objects cannot be listed. Nothing is known about them then.
         requested: The monotonic time at which the listing was requested.
+        subtypes: The listings of the other types among the skipped objects, such as DYNAMIC TABLE in SHOW TABLES.
     """
 
     objects: frozenset[Name] = frozenset()
@@ -67,9 +68,14 @@ class Listing:
     created: Mapping[Name, datetime] = field(default_factory=dict)
     complete: bool = True
     requested: float = field(default=0.0, compare=False)
+    subtypes: Mapping[str, Listing] = field(default_factory=dict)
 
     def __contains__(self, name: Name) -> bool:
         return name in self.objects or name in self.skipped
+
+    def of_subtype(self, object_type: str) -> Listing:
+        """Return the listing of one of the `subtypes`. It is empty if the container has no such object."""
+        return replace(self.subtypes.get(object_type, Listing()), complete=self.complete, requested=self.requested)
 
     @cached_property
     def by_time(self) -> Mapping[int, Sequence[Name]]:
@@ -245,8 +251,8 @@ class Account:
 
     Attributes:
         restorable: The recorded objects that are dropped and can be restored.
-        skipped_futures: The future grants of patterns that are not made, because the role may not make them, or
-            because they would disable the future grants on their database.
+        skipped_futures: The future grants of patterns that are not made, because the role may not make them, the
+            edition lacks their type, or they would disable the future grants on their database.
         logins: The pairs of user and role with which protected ProviderConfigs log in.
         clones: The periods of the clones of the deciding namespace, by their names.
         maybe_restorable: The recorded objects that are missing, and whose SHOW ... HISTORY is incomplete.

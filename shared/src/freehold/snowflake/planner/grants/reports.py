@@ -47,16 +47,18 @@ class FutureGrantLimits:
         forbidden: The role has no right to make them.
         shut_out: They would disable the future grants on their database.
         on_databases: The grantee's future grants on databases, which stand in for those on their schemas.
+        unsupported: The edition lacks their type, so there can be no such object, and nothing is reported.
     """
 
     forbidden: frozenset[Grant] = frozenset()
     shut_out: frozenset[Grant] = frozenset()
     on_databases: frozenset[Grant] = frozenset()
+    unsupported: frozenset[Grant] = frozenset()
 
     @property
     def skipped(self) -> frozenset[Grant]:
-        """The future grants that are not made, for either reason."""
-        return self.forbidden | self.shut_out
+        """The future grants that are not made, for any reason."""
+        return self.forbidden | self.shut_out | self.unsupported
 
     def note(self, role: str) -> str:
         """Return the reasons that future grants are not made, or an empty string. `role` makes the grants."""
@@ -135,7 +137,7 @@ def fingerprint(rules: Sequence[GrantRule], account: Account) -> str | None:
             return None
         for selector in rule.selectors:
             lines.update(_object_lines(selector, account.objects))
-            lines.update(_grant_lines(rule, selector, listed))
+        lines.update(_grant_lines(rule, listed))
     return digest("\n".join(sorted(lines)))
 
 
@@ -155,11 +157,13 @@ def _object_lines(selector: Selector, objects: Objects) -> Iterator[str]:
         yield repr((name.parts, name.arguments, timestamp_of(objects.created_on(selector.type, name))))
 
 
-def _grant_lines(rule: GrantRule, selector: Selector, listed: GranteeGrants) -> Iterator[str]:
+def _grant_lines(rule: GrantRule, listed: GranteeGrants) -> Iterator[str]:
     """Yield a line to hash for each grant of the rule's grantee that a selector matches by name."""
-    for grant in listed.within(selector.prefix):
-        if not selector.may_select(grant):
-            continue
+    matching = set[Grant]()
+    for selector in rule.selectors:
+        within = listed.within(selector.prefix)
+        matching.update([grant for grant in within if grant not in matching and selector.may_select(grant)])
+    for grant in matching:
         row = listed.rows[grant]
         # The members of a role are listed without their grant option, unless the rule sets it.
         has_option = row.grant_option and (rule.grant_option is not None or not grant.is_membership)

@@ -124,6 +124,12 @@ class GrantRule:
         """True if the rule owns the grants that its names match: it has a proof, and has not revoked them yet."""
         return self.record.proof is not None and not self.record.revoked
 
+    @property
+    def may_have_unlisted_grants(self) -> bool:
+        """True if Snowflake has accepted a GRANT that it does not list, or if the outcome of a GRANT is unknown."""
+        has_unconfirmed_grant = "GRANT" in (self.record.pending or ()) and not self.record.applied
+        return self.record.unlisted or has_unconfirmed_grant
+
     @cached_property
     def permitted_selectors(self) -> tuple[Selector, ...]:
         """The selectors, narrowed to leave out the refused objects and containers. A refusal of all is ignored."""

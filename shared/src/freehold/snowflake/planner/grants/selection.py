@@ -49,9 +49,7 @@ def select(rule: GrantRule, account: Account) -> Selection:
     """Return the grants that a rule selects, under the names that their grantees and objects have now."""
     selection = Selection(rule, instances.trace_rule(rule, account.objects))
     _add_listed_grants(selection, account)
-    record = rule.record
-    has_unconfirmed_grant = "GRANT" in (record.pending or ()) and not record.applied
-    if record.unlisted or has_unconfirmed_grant:
+    if rule.may_have_unlisted_grants:
         _add_unlisted_grants(selection, account)
     return selection
 
@@ -82,6 +80,8 @@ def _add_unlisted_grants(selection: Selection, account: Account) -> None:
     rule = selection.rule
     listed = account.grants_of(rule.grantee)
     for grant, selector in desired_grants(rule, account.objects).items():
+        if selector.is_pattern and grant in account.skipped_futures:
+            continue
         if listed.find(grant) is None and not grant_precedes_clone(rule, selector, grant, account.objects):
             selection.grants[rule.grantee, grant] = selector
             selection.unlisted.add((rule.grantee, grant))

@@ -18,6 +18,7 @@ from freehold_cli.plan.output import PlanAction
 from freehold_controllers.runtime.worker import RetryAfter
 from freehold_controllers.snowflake.managed.grants.removed_rules import MAX_WAIT
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from freehold_devstack.snowflake.engine.seed import Edition, SeedAccount
 from tests.harness.fakes.estate import Estate, crashed_estates
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.permissions import limited
@@ -39,9 +40,10 @@ TABLES = {"objectTypePlural": "TABLES", "inSchema": "D.S"}
 class AccessRig(Estate):
     """An account with database D, whose role READER gets the access."""
 
-    def __init__(self, *, manages_grants: bool = True) -> None:
+    def __init__(self, *, manages_grants: bool = True, edition: Edition = "ENTERPRISE") -> None:
         privileges = f"CREATE DATABASE, CREATE ROLE, CREATE WAREHOUSE{', MANAGE GRANTS' * manages_grants}"
-        super().__init__(["CREATE ROLE R", "CREATE USER JANE", f"GRANT {privileges} ON ACCOUNT TO ROLE R"])
+        statements = ["CREATE ROLE R", "CREATE USER JANE", f"GRANT {privileges} ON ACCOUNT TO ROLE R"]
+        super().__init__(statements, SeedAccount(edition=edition))
         self.create("ROLE READER", "ROLE OTHER", "WAREHOUSE W", "DATABASE D", "SCHEMA D.S", "SCHEMA D.P")
         self.create("TABLE D.S.A (N INT)", "TABLE D.S.B (N INT)", "TABLE D.P.A (N INT)", "VIEW D.S.V AS SELECT 1 N")
         self.sql("DROP SCHEMA D.PUBLIC", "R")

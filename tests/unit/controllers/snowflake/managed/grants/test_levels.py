@@ -1,0 +1,150 @@
+"""Tests for the types of object that a level covers."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Key
+from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.fakes.grants.spellings import future_reads
+from tests.harness.fakes.reconciler import build_dependencies
+from tests.unit.cli.importing.access.test_read_access import read, role_access
+from tests.unit.controllers.snowflake.managed.grants.test_role_access import READS_S, S_READ, AccessRig
+
+pytestmark = pytest.mark.slow
+
+AS_QUERY = "TARGET_LAG = '1 hour' WAREHOUSE = W AS SELECT N FROM D.P.A"
+IN_VOLUME = "CATALOG = 'SNOWFLAKE' EXTERNAL_VOLUME = 'V' BASE_LOCATION = 'a'"
+OBJECTS = {
+    "DYNAMIC": f"DYNAMIC TABLE D.S.DYNAMIC {AS_QUERY}",
+    "ICE": f"ICEBERG TABLE D.S.ICE (N INT) {IN_VOLUME}",
+    "DYNAMIC_ICE": f"DYNAMIC ICEBERG TABLE D.S.DYNAMIC_ICE (N NUMBER(10, 0)) {IN_VOLUME} {AS_QUERY}",
+    "EXT": "EXTERNAL TABLE D.S.EXT LOCATION = @D.P.FILES AUTO_REFRESH = FALSE FILE_FORMAT = (TYPE = CSV)",
+    "STORED": "MATERIALIZED VIEW D.S.STORED AS SELECT N FROM D.P.A",
+}
+ON_OBJECTS = {f"SELECT D.S.{name}" for name in OBJECTS}
+ON_MATERIALIZED_VIEWS = "SELECT D.S.<MATERIALIZED_VIEW>"
+
+
+def level(name: str = "Read", *types: str) -> dict[str, Any]:
+    entry = {"name": "D.S", "level": name, "types": list(types)} if types else {"name": "D.S", "level": name}
+    return {"schemas": [entry]}
+
+
+def create_every_type(rig: AccessRig) -> None:
+    location = "NAME = 'a' STORAGE_PROVIDER = 'GCS' STORAGE_BASE_URL = 'gcs://b/'"
+    rig.sql(f"CREATE EXTERNAL VOLUME V STORAGE_LOCATIONS = (({location}))")
+    rig.sql("GRANT USAGE ON EXTERNAL VOLUME V TO ROLE R")
+    rig.create("STAGE D.P.FILES URL = 's3://b/'", *OBJECTS.values(), "EVENT TABLE D.S.EVENTS")
+
+
+@pytest.mark.parametrize("created_later", [False, True])
+async def test_read_covers_every_type_but_event_tables(created_later: bool) -> None:
+    rig = AccessRig()
+    if not created_later:
+        create_every_type(rig)
+    key = rig.access(READS_S)
+    planned = await rig.planned(key)
+    assert sorted(await rig.reconcile(key)) == sorted(planned)
+    if created_later:
+        create_every_type(rig)
+    assert rig.grants() == S_READ | ON_OBJECTS
+
+    rig.queries.clear()
+    assert await rig.reconcile(key) == []
+    listings = [query.partition(" IN ")[0] for query in rig.queries if " IN SCHEMA " in query]
+    assert sorted(listings) == ["SHOW TABLES", "SHOW VIEWS"]
+    assert await rig.undeclared() == ""
+
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == set()
+
+
+async def test_write_only_reads_the_other_types() -> None:
+    rig = AccessRig()
+    create_every_type(rig)
+    await rig.synced(level("Write"))
+    inserts = {grant for grant in rig.grants() if grant.startswith("INSERT")}
+    assert inserts == {"INSERT D.S.A", "INSERT D.S.B", "INSERT D.S.<TABLE>"}
+    assert rig.grants() >= ON_OBJECTS
+
+
+async def test_table_that_becomes_a_dynamic_table_keeps_its_readers_without_a_resync() -> None:
+    rig = AccessRig()
+    key = await rig.synced(READS_S)
+    rig.sql("DROP TABLE D.S.A", "R")
+    rig.create(f"DYNAMIC TABLE D.S.A {AS_QUERY}")
+    assert rig.grants() == S_READ
+    assert (await rig.reconcile(key), rig.sync_error(key)) == ([], "")
+
+
+async def test_edit_of_types_revokes_what_goes_and_does_not_interrupt_the_rest() -> None:
+    rig = AccessRig()
+    create_every_type(rig)
+    await rig.synced(READS_S)
+    kept = {"USAGE D", "USAGE D.S", "SELECT D.S.V", "SELECT D.S.DYNAMIC"}
+    kept |= {"SELECT D.S.<VIEW>", "SELECT D.S.<DYNAMIC_TABLE>"}
+    rig.before_write = lambda text: None if kept <= rig.grants() else pytest.fail(f"access was lost before {text}")
+    await rig.synced(level("Read", "VIEW", "DYNAMIC TABLE"))
+    assert (rig.grants(), len(rig.claims)) == (kept, 1)
+    await rig.synced(READS_S)
+    assert (rig.grants(), len(rig.claims)) == (S_READ | ON_OBJECTS, 1)
+
+
+async def test_level_in_objects_takes_the_other_types() -> None:
+    rig = AccessRig()
+    create_every_type(rig)
+    await rig.synced({"objects": [{"type": "ICEBERG TABLE", "name": "D.S.*", "level": "Read"}]})
+    assert rig.grants() == {"SELECT D.S.ICE", "SELECT D.S.DYNAMIC_ICE", "SELECT D.S.<ICEBERG_TABLE>"}
+
+
+async def test_plan_grants_on_a_dynamic_table_that_the_same_change_creates() -> None:
+    rig = AccessRig(manages_grants=False)
+    table = {"databaseName": "D", "schemaName": "S", "name": "NEW", "warehouse": "W", "targetLag": "1 hour"}
+    specs = {
+        Key("DynamicTable", "n", "new"): {**table, "query": "SELECT N FROM D.P.A"},
+        Key("RoleAccess", "n", "reader"): {"roleName": "READER", **READS_S},
+    }
+    statements = [statement for entry in await rig.plan(specs) for statement in entry.statements]
+    assert 'GRANT SELECT ON DYNAMIC TABLE "D"."S"."NEW" TO ROLE "READER"' in statements, statements
+
+
+async def test_standard_edition_is_silent_and_is_asked_once() -> None:
+    rig = AccessRig(edition="STANDARD")
+    key = rig.access(READS_S)
+    assert not [statement for statement in await rig.planned(key) if "MATERIALIZED" in statement]
+    await rig.synced(READS_S)
+    assert (rig.grants(), rig.condition(key, "Notice")) == (S_READ - {ON_MATERIALIZED_VIEWS}, "")
+
+    rig.queries.clear()
+    async with rig.client() as client:
+        deps = build_dependencies(rig.kube, client, lambda: 0.0, rig.events)
+        for claim in rig.claims:
+            deps.claim_index.on_change(None, claim)
+        for _ in range(2):
+            await ManagedReconciler(deps)(key)
+    assert sum(query.startswith("SHOW MASKING POLICIES") for query in rig.queries) == 1
+    assert sum(query.startswith("SHOW TABLES") for query in rig.queries) >= 1
+
+
+async def test_standard_edition_gets_no_revoke_on_materialized_views_after_a_lost_response() -> None:
+    rig = AccessRig(edition="STANDARD")
+    key = await rig.synced(READS_S)
+    (claim,) = rig.claims
+    del claim.spec["grant"]["applied"]
+    claim.spec["grant"]["pending"] = ["GRANT"]
+    sent = await rig.settle([rig.delete(key)])
+    assert not [statement for statement in sent if "MATERIALIZED" in statement]
+    assert (rig.grants(), rig.claims) == (set(), [])
+
+
+@pytest.mark.parametrize("edition", ["STANDARD", "ENTERPRISE"])
+@pytest.mark.parametrize("types", [(), ("TABLE", "VIEW"), ("TABLE", "VIEW", "ICEBERG TABLE")], ids=str)
+async def test_import_has_the_types_that_the_role_has(edition: Any, types: tuple[str, ...]) -> None:
+    rig = AccessRig(edition=edition)
+    spec = level("Read", *types)
+    await rig.reconcile(rig.delete(await rig.synced({**spec, "deletionPolicy": "Orphan"})))
+    assert rig.grants() & future_reads("D.S")
+    assert role_access(await read(rig))["READER"] == {"roleName": "READER", **spec}

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from freehold.admission.result import Outcome
+from tests.harness.fakes.grants.spellings import future_reads
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales, sales_objects
 
 pytestmark = pytest.mark.slow
@@ -76,7 +77,8 @@ async def test_listed_privileged_role_is_not_granted(account: SharedAccount, spe
 
 async def test_narrower_pattern_is_allowed_and_revoked_after_the_permission_is_lost(account: SharedAccount) -> None:
     await account.create(ACCESS, {**reads("SALES.RAW*"), "warehouses": [{"name": "SALES_*_WH", "level": "Use"}]})
-    assert granted(account) == {"SALES", "SALES.RAW", "SALES.RAW.<TABLE>", "SALES.RAW.<VIEW>"}
+    futures = {future.removeprefix("SELECT ") for future in future_reads("SALES.RAW")}
+    assert granted(account) == {"SALES", "SALES.RAW", *futures}
     account.allow(allowedObjects=sales_objects(DATABASE=["OTHER"]))
     await account.reconcile(account.delete(ACCESS))
     assert (granted(account), account.claims) == (set(), [])

@@ -288,3 +288,9 @@ class AccessEstate(Estate):
             self.queries.append(statement.text)
             raise SnowflakeError(error.message, number=error.number, sqlstate=error.sqlstate)
         return await super()._execute(connection, statement, query_tag)
+
+
+def future_reads(container: str) -> set[str]:
+    """Return the future grants that the level Read makes in a database or schema, such as `SELECT D.S.<VIEW>`."""
+    types = ("TABLE", "VIEW", "MATERIALIZED_VIEW", "DYNAMIC_TABLE", "ICEBERG_TABLE", "EXTERNAL_TABLE")
+    return {f"SELECT {container}.<{object_type}>" for object_type in types}

@@ -88,7 +88,7 @@ async def _delete_everything(case: CrashCase) -> None:
 
 
 async def _apply_access(case: CrashCase, level: str = "Read", *, adopt: bool = True) -> None:
-    entry = {"name": f"{case.parts[0]}.{SCHEMA}*", "level": level}
+    entry = {"name": f"{case.parts[0]}.{SCHEMA}*", "level": level, "types": ["TABLE", "VIEW"]}
     spec = {"roleName": f"{case.token}_R", "schemas": [entry], **(_ADOPT if adopt else {})}
     await case.apply_resource("access", KINDS["RoleAccess"], spec)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterable
+from dataclasses import replace
 
 import pytest
 from hypothesis import given, settings
@@ -22,6 +23,7 @@ from freehold_cli.importing.access.resources import role_resources
 ROLE = ("R",)
 SCHEMAS = [("D", "A"), ("D", "B"), ("D", "C"), ("D", "a.b"), ("D", "EMPTY"), ("E", "A"), ("E", "A*")]
 CONTENTS = {"TABLE": ("T1", "T2", "T3", 'T"4'), "VIEW": ("V",), "STAGE": ("INTERNAL", "EXTERNAL")}
+CONTENTS |= {"DYNAMIC TABLE": ("DT",), "ICEBERG TABLE": (), "EXTERNAL TABLE": (), "MATERIALIZED VIEW": ()}
 
 
 def grants_of(entries: Iterable[Entry], inventory: Inventory) -> set[Grant]:
@@ -42,9 +44,9 @@ INVENTORY = inventory()
 LATER = inventory([*SCHEMAS, ("D", "LATER"), ("E", "LATER")], later=("LATER",))
 ENTRIES = [
     *(
-        Entry(ROLE, "SCHEMA", name, level)
+        Entry(ROLE, "SCHEMA", name, level, types=types)
         for name in (("D", "*"), ("E", "*"), *SCHEMAS[:5])
-        for level in ("Read", "Write")
+        for level, types in (("Read", ()), ("Read", ("TABLE", "VIEW")), ("Write", ("TABLE", "VIEW", "DYNAMIC TABLE")))
     ),
     *(Entry(ROLE, "TABLE", (*name, "*"), privileges=("INSERT",)) for name in (("D", "*"), ("D", "A"), ("E", "*"))),
     Entry(ROLE, "TABLE", ("D", "*", "*"), "Read"),
@@ -99,6 +101,8 @@ def level(name: str, which: str = "Read", *excluded: str) -> Entry:
     "entries",
     [
         [level("D.A")],
+        [replace(level("D.A"), types=("TABLE", "VIEW"))],
+        [level("D.A"), replace(level("D.*"), types=("TABLE", "VIEW", "ICEBERG TABLE"))],
         [level("D.*", "Write")],
         [level("D.A", "Write"), level("D.*")],
         [level("D.A"), Entry(ROLE, "DATABASE", ("D",), "Write")],

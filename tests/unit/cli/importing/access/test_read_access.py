@@ -24,7 +24,7 @@ from tests.harness.importing.kustomization import build_files
 
 pytestmark = pytest.mark.slow
 
-READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read"}]}
+READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read", "types": ["TABLE", "VIEW"]}]}
 
 
 async def read(estate: Estate, **selection: Any) -> ImportResult:

@@ -20,6 +20,7 @@ from freehold_controllers.snowflake.managed.grants.removed_rules import MAX_WAIT
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.seed import Edition, SeedAccount
 from tests.harness.fakes.estate import Estate, crashed_estates
+from tests.harness.fakes.grants.spellings import future_reads
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.permissions import limited
 from tests.reliability.model.resync.controller import started
@@ -27,10 +28,7 @@ from tests.reliability.model.resync.controller import started
 GRANT = "GrantPrivilegesToAccountRole"
 ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
 READS_S = {"schemas": [{"name": "D.S", "level": "Read"}]}
-S_READ = {
-    *("USAGE D", "USAGE D.S", "SELECT D.S.A", "SELECT D.S.B", "SELECT D.S.V"),
-    *("SELECT D.S.<TABLE>", "SELECT D.S.<VIEW>"),
-}
+S_READ = {"USAGE D", "USAGE D.S", "SELECT D.S.A", "SELECT D.S.B", "SELECT D.S.V", *future_reads("D.S")}
 """The grants of `READS_S`."""
 ON_A = {"onSchemaObject": {"objectType": "TABLE", "objectName": "D.S.A"}}
 SELECT_ON_TABLE = {"type": "TABLE", "privileges": ["SELECT"]}
@@ -231,7 +229,7 @@ async def test_every_list_is_granted_and_revoked(rig: AccessRig) -> None:
     assert {each for each in rig.grants() if "D.P." not in each} == S_READ | others
     assert sorted(each.split()[0] for each in rig.grants() if "D.P." in each) == ["READ", "USAGE", "WRITE"]
     assert len(rig.claims) == 9
-    assert rig.stored(key)["status"]["showOutput"] == {"entries": "9", "grants": "16"}
+    assert rig.stored(key)["status"]["showOutput"] == {"entries": "9", "grants": "20"}
     rig.kube.writes.clear()
     assert (await rig.reconcile(key), rig.kube.writes) == ([], [])
     await rig.reconcile(rig.delete(key))
@@ -251,7 +249,7 @@ async def test_pattern_follows_later_schemas_except_the_excluded(rig: AccessRig)
     assert rig.grants() == S_READ
     rig.create("SCHEMA D.NEW", "TABLE D.NEW.T (N INT)", "SCHEMA D.P2", "TABLE D.P2.T (N INT)")
     await rig.reconcile(key)
-    assert rig.grants() - S_READ == {"USAGE D.NEW", "SELECT D.NEW.T", "SELECT D.NEW.<TABLE>", "SELECT D.NEW.<VIEW>"}
+    assert rig.grants() - S_READ == {"USAGE D.NEW", "SELECT D.NEW.T", *future_reads("D.NEW")}
 
 
 @pytest.mark.slow
@@ -406,7 +404,8 @@ async def test_grant_from_a_future_grant_is_revoked_after_a_crash_at_any_point_o
 
 
 async def test_adoption_writes_nothing_and_reads_three_listings_of_the_role(rig: AccessRig) -> None:
-    spec = {"schemas": [{"name": "D.*", "level": "Write"}], "members": {"users": ["JANE"]}, "deletionPolicy": "Orphan"}
+    entry = {"name": "D.*", "level": "Write", "types": ["TABLE", "VIEW"]}
+    spec = {"schemas": [entry], "members": {"users": ["JANE"]}, "deletionPolicy": "Orphan"}
     await rig.reconcile(rig.delete(await rig.synced(spec)))
     for each in ("TABLES IN SCHEMA D.S", "VIEWS IN SCHEMA D.S", "TABLES IN SCHEMA D.P", "VIEWS IN SCHEMA D.P"):
         privileges = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE, REFERENCES" if "TABLES" in each else "SELECT"
@@ -539,7 +538,7 @@ async def test_future_grant_that_would_shut_out_other_roles_is_not_made(rig: Acc
 async def test_whole_database_gets_future_grants_on_schemas_only_where_they_are_needed(rig: AccessRig) -> None:
     rig.sql("GRANT SELECT ON FUTURE TABLES IN SCHEMA D.P TO ROLE OTHER")
     key = await rig.synced({"schemas": [{"name": "D.*", "level": "Read"}]})
-    futures = {"USAGE D.<SCHEMA>", "SELECT D.<TABLE>", "SELECT D.<VIEW>", "SELECT D.P.<TABLE>"}
+    futures = {"USAGE D.<SCHEMA>", *future_reads("D"), "SELECT D.P.<TABLE>"}
     assert ({each for each in rig.grants() if "<" in each}, rig.notice(key, "GrantedAtResync")) == (futures, "")
     rig.create("SCHEMA D.NEW", "TABLE D.NEW.T (N INT)")
     await rig.reconcile(rig.delete(key))
@@ -589,7 +588,7 @@ async def test_dry_run_and_observe_only_send_nothing(rig: AccessRig) -> None:
     planned = await rig.planned(key)
     observer = rig.access({**READS_S, "managementPolicies": {"observeOnly": True}}, "observer")
     assert (await rig.reconcile(observer), rig.claims) == ([], [])
-    assert "7 grants missing" in rig.condition(observer, "Ready")
+    assert "11 grants missing" in rig.condition(observer, "Ready")
     assert sorted(await rig.reconcile(key)) == sorted(planned)
     await rig.reconcile(observer)
     assert rig.condition(observer, "Ready") == 'role access "READER" exists'

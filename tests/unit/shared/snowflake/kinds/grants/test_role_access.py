@@ -8,6 +8,7 @@ import pytest
 
 from freehold.base.identity import Identity, Name
 from freehold.snowflake.grants.entries import Inventory, expand, parse_entry
+from freehold.snowflake.grants.levels import SCHEMA_CONTENTS
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS, RoleAccessSpec, entries_of
 
 
@@ -15,8 +16,8 @@ def spec_of(**fields: Any) -> RoleAccessSpec:
     return RoleAccessSpec.model_validate(fields if "databaseRole" in fields else {"roleName": "R", **fields})
 
 
-def schema(name: str, *excluded: str) -> dict[str, Any]:
-    return {"schemas": [{"name": name, "level": "Read", **({"except": list(excluded)} if excluded else {})}]}
+def schema(name: str, *excluded: str, types: list[str] | None = None) -> dict[str, Any]:
+    return {"schemas": [{"name": name, "level": "Read", "types": types, "except": list(excluded) or None}]}
 
 
 def on(object_type: str, name: str, *privileges: str) -> dict[str, Any]:
@@ -32,6 +33,7 @@ def on(object_type: str, name: str, *privileges: str) -> dict[str, Any]:
         (schema("D.*", "PAYROLL"), "must have the form DATABASE.SCHEMA"),
         (schema("D.*", "d.PAYROLL"), "does not match the name 'D.*'"),
         ({"schemas": schema("D.S")["schemas"] * 2}, "spec.schemas[1]: the entry duplicates spec.schemas[0]"),
+        ({"schemas": [{"name": "D.S", "privileges": ["USAGE"], "types": ["VIEW"]}]}, "types requires a level"),
         ({"schemas": [{"name": "D.S"}]}, "exactly one of level and privileges"),
         ({"schemas": [{"name": "D.S", "privileges": ["SELECT"]}]}, "use a level or objects"),
         ({"objects": [{"type": "STAGE", "name": "D.S.X", "level": "Read"}]}, "type STAGE has no levels"),
@@ -81,17 +83,27 @@ INVENTORY = Inventory(
         (on("TABLE", "D.*.*1"), "D.A.T1 D.B.T1"),
         (on("TABLE", "D.*.*"), "D.A.T1 D.A.T2 D.B.T1 D.<TABLE> D.A.<TABLE> D.B.<TABLE>"),
         ({"objects": [{**on("TABLE", "D.*.*")["objects"][0], "except": ["D.A.T1"]}]}, "D.A.T2 D.B.T1 D.B.<TABLE>"),
-        (schema("*.A"), "D D.A D.A.T1 D.A.T2 D.A.<TABLE> D.A.<VIEW>"),
-        (schema("D.*", "D.A"), "D D.B D.B.T1 D.B.<TABLE> D.B.<VIEW>"),
+        (schema("D.B", types=["DYNAMIC TABLE"]), "D D.B D.B.<DYNAMIC_TABLE>"),
+        (schema("*.A", types=["VIEW", "TABLE"]), "D D.A D.A.T1 D.A.T2 D.A.<TABLE> D.A.<VIEW>"),
+        (schema("D.*", "D.A", types=["TABLE", "VIEW"]), "D D.B D.B.T1 D.B.<TABLE> D.B.<VIEW>"),
         ({"schemas": [{"name": "D.*", "privileges": ["USAGE"]}]}, "D.A D.B D.<SCHEMA>"),
     ],
 )
 def test_expansion(fields: dict[str, Any], expected: str) -> None:
     (entry,) = entries_of(spec_of(**fields), ("R",))
     grants = expand(entry.selectors, INVENTORY)
-    assert {".".join(each.parts) + f".<{each.type}>" * each.future for each in grants} == set(expected.split())
+    names = {".".join(grant.parts) + f".<{grant.type}>" * grant.future for grant in grants}
+    assert {name.replace(" ", "_") for name in names} == set(expected.split())
     assert all(any(selector.selects(each, INVENTORY) for selector in entry.selectors) for each in grants)
     assert parse_entry(Identity.parse("A", "", str(entry.binding)).name) == entry
+
+
+@pytest.mark.parametrize(
+    ("types", "same"), [(["TABLE", "VIEW"], ["VIEW", "TABLE", "VIEW"]), (None, list(reversed(SCHEMA_CONTENTS)))]
+)
+def test_same_types_in_another_spelling_are_the_same_claim(types: list[str] | None, same: list[str]) -> None:
+    first, second = (entries_of(spec_of(**schema("D.S", types=spelling)), ("R",)) for spelling in (types, same))
+    assert first == second
 
 
 def test_patterns_of_tables_and_views_are_different_claims() -> None:

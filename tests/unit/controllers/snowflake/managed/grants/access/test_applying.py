@@ -6,7 +6,7 @@ import pytest
 
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.estate import crashed_estates
-from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, spellings
+from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, future_reads, spellings
 from tests.harness.permissions import ALLOW_EVERYTHING, limited
 
 READS_DATABASE = {"roleName": "READER", "schemas": [{"name": "D.*", "level": "Read"}]}
@@ -146,20 +146,19 @@ async def test_database_role_is_granted_to_a_user(rig: AccessEstate, kind: str, 
 async def test_exception_moves_the_future_grants_to_the_schemas_at_once(rig: AccessEstate) -> None:
     key = await rig.create("RoleAccess", "x", READS_DATABASE)
     await rig.reconcile(rig.edit(key, schemas=[{"name": "D.*", "except": ["D.P"], "level": "Read"}]))
-    assert {each for each in rig.grants() if "<" in each} == {"SELECT D.S.<TABLE>", "SELECT D.S.<VIEW>"}
+    assert {each for each in rig.grants() if "<" in each} == future_reads("D.S")
     assert (rig.notice(key, "GrantedAtResync"), await rig.reconcile(key)) == ("", [])
 
 
-@pytest.mark.parametrize(
-    ("types", "left"), [(("TABLES", "VIEWS"), set()), (("TABLES",), {"SELECT D.S.<VIEW>"})], ids=str
-)
+@pytest.mark.parametrize("types", [("TABLE", "VIEW"), ("TABLE",)], ids=str)
 async def test_exception_that_leaves_a_schema_without_future_grants_is_reported_at_once(
-    rig: AccessEstate, types: tuple[str, ...], left: set[str]
+    rig: AccessEstate, types: tuple[str, ...]
 ) -> None:
-    rig.run(*(f"GRANT SELECT ON FUTURE {each} IN DATABASE D TO ROLE OTHER" for each in types))
+    rig.run(*(f"GRANT SELECT ON FUTURE {each}S IN DATABASE D TO ROLE OTHER" for each in types))
     key = await rig.create("RoleAccess", "x", READS_DATABASE)
     await rig.reconcile(rig.edit(key, schemas=[{"name": "D.*", "except": ["D.P"], "level": "Read"}]))
     assert "D.S" in rig.notice(key, "GrantedAtResync")
+    left = future_reads("D.S") - {f"SELECT D.S.<{object_type}>" for object_type in types}
     assert {each for each in rig.grants() if "<" in each} == left
     assert await rig.reconcile(key) == []
     rig.run("CREATE TABLE D.S.LATER (N INT)")

@@ -123,9 +123,10 @@ def test_all_schemas_without_future_grants_on_the_database_are_named() -> None:
 
 
 def test_one_missing_grant_does_not_unfold_the_database() -> None:
-    grants = grants_of([level("D.*")], INVENTORY) - {Grant("SELECT", "TABLE", ("D", "B", "T1"))}
+    entry = replace(level("D.*"), types=("TABLE", "VIEW"))
+    grants = grants_of([entry], INVENTORY) - {Grant("SELECT", "TABLE", ("D", "B", "T1"))}
     folded = fold(ROLE, grants, objects_for(futures(grants)))
-    assert folded.entries[0] == level("D.*", "Read", "D.B")
+    assert folded.entries[0] == replace(entry, excluded=(("D", "B"),))
     assert len(folded.entries) + len(folded.remaining) <= 6
 
 

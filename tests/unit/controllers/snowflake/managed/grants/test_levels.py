@@ -102,13 +102,14 @@ async def test_level_in_objects_takes_the_other_types() -> None:
 
 async def test_plan_grants_on_a_dynamic_table_that_the_same_change_creates() -> None:
     rig = AccessRig(manages_grants=False)
-    table = {"databaseName": "D", "schemaName": "S", "name": "NEW", "warehouse": "W", "targetLag": "1 hour"}
+    table = {"databaseName": "D", "schemaName": "S", "name": "NEW", "warehouseName": "W", "targetLag": "1 hour"}
     specs = {
         Key("DynamicTable", "n", "new"): {**table, "query": "SELECT N FROM D.P.A"},
         Key("RoleAccess", "n", "reader"): {"roleName": "READER", **READS_S},
     }
-    statements = [statement for entry in await rig.plan(specs) for statement in entry.statements]
-    assert 'GRANT SELECT ON DYNAMIC TABLE "D"."S"."NEW" TO ROLE "READER"' in statements, statements
+    entries = await rig.plan(specs)
+    statements = [statement for entry in entries for statement in entry.statements]
+    assert 'GRANT SELECT ON DYNAMIC TABLE "D"."S"."NEW" TO ROLE "READER"' in statements, entries[0].message
 
 
 async def test_standard_edition_is_silent_and_is_asked_once() -> None:

@@ -6,7 +6,15 @@ import pytest
 
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.estate import crashed_estates
-from tests.harness.fakes.grants.spellings import ADOPT, ON_TABLE, SPELLINGS, AccessEstate, Spelling, future_reads, spellings
+from tests.harness.fakes.grants.spellings import (
+    ADOPT,
+    ON_TABLE,
+    SPELLINGS,
+    AccessEstate,
+    Spelling,
+    future_reads,
+    spellings,
+)
 from tests.harness.permissions import ALLOW_EVERYTHING, limited
 
 READS_DATABASE = {"roleName": "READER", "schemas": [{"name": "D.*", "level": "Read"}]}

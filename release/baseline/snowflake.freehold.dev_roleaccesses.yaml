@@ -177,6 +177,13 @@ spec:
                       maxItems: 100
                       minItems: 1
                       type: array
+                    types:
+                      items:
+                        enum: [TABLE, VIEW, MATERIALIZED VIEW, DYNAMIC TABLE, ICEBERG TABLE, EXTERNAL TABLE]
+                        type: string
+                      maxItems: 6
+                      minItems: 1
+                      type: array
                   required: [name]
                   type: object
                   x-kubernetes-validations:

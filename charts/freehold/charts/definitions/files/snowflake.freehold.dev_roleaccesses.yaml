@@ -434,10 +434,25 @@ spec:
                       - Read
                       - Write
                       type: string
-                      description: Read gives USAGE on the schema and its database, and SELECT on present and future tables
-                        and views. Write adds INSERT, UPDATE, DELETE, TRUNCATE and REFERENCES on the tables, MONITOR on the
-                        schema, and the privileges to create tables, views, stages, file formats, sequences, functions and
-                        pipes.
+                      description: Read gives USAGE on the schema and its database, and SELECT on present and future tables,
+                        views, materialized views, and dynamic, Iceberg and external tables. Write adds INSERT, UPDATE, DELETE,
+                        TRUNCATE and REFERENCES on the type TABLE, MONITOR on the schema, and the privileges to create tables,
+                        views, stages, file formats, sequences, functions and pipes.
+                    types:
+                      items:
+                        enum:
+                        - TABLE
+                        - VIEW
+                        - MATERIALIZED VIEW
+                        - DYNAMIC TABLE
+                        - ICEBERG TABLE
+                        - EXTERNAL TABLE
+                        type: string
+                      maxItems: 6
+                      minItems: 1
+                      type: array
+                      description: Limits the level to the objects of these types in the schema, such as TABLE and VIEW. Defaults
+                        to all of them.
                   required:
                   - name
                   type: object
@@ -556,7 +571,8 @@ spec:
                       - Read
                       - Write
                       type: string
-                      description: For tables and views, the privileges that the same level on a schema gives on them.
+                      description: For tables and views, the privileges that the same level on a schema gives on them. Only
+                        on the type TABLE does Write give more than SELECT.
                   required:
                   - type
                   - name

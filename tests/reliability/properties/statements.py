@@ -53,7 +53,7 @@ def of_grant_rule(rule: Binding, *, grant_option: bool) -> Iterator[Sql]:
     for each in selectors:
         if each.is_pattern and each.prefix:
             yield ObjectScope(SECURABLES[each.type], each.prefix).query()
-    yield from offline_statements([rule], grant_option=grant_option)
+    yield from offline_statements([rule], {"withGrantOption": grant_option})
     for action in (Action.REVOKE, Action.REVOKE_OPTION)[: 1 + grant_option]:
         for statement in build_statements(exact_steps([rule], action), Account(), cascade=True):
             grant = statement.steps[0].grant

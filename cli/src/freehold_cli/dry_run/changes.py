@@ -70,6 +70,7 @@ class GrantState(NamedTuple):
     grant_option: bool
     time: datetime
     grantor: str
+    until: datetime | None = None
 
 
 class Clone(NamedTuple):
@@ -213,7 +214,7 @@ class Changes:
         return _with_names(grantee, grant, self.to_current(ObjectName(*grantee)), self.to_current(ObjectName.of(grant)))
 
     def grant(self, grantee: Grantee, state: GrantState) -> None:
-        """Record a grant, or the new grant option of an existing one."""
+        """Record a grant, or the new grant option or expiration of an existing one."""
         if original := self.to_original_grant(grantee, state.grant):
             grant = original[1]._replace(privilege=show_grants_names(state.grant.privilege)[0])
             self._set(original[0], grant.canonical, state._replace(grant=grant))

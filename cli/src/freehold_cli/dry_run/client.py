@@ -393,7 +393,7 @@ class DryRunClient(SnowflakeClient):
 def _record_grants(changes: Changes, effect: Granted | Revoked, now: datetime) -> None:
     for each in effect.grants:
         if isinstance(effect, Granted):
-            changes.grant(effect.grantee, GrantState(each, effect.grant_option, now, effect.role))
+            changes.grant(effect.grantee, GrantState(each, effect.grant_option, now, effect.role, effect.until))
         elif effect.only_option:
             changes.grant(effect.grantee, GrantState(each, False, now, ""))
         else:

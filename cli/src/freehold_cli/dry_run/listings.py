@@ -250,8 +250,8 @@ async def _read_grants(changes: Changes, query: re.Match[str], read: Read) -> Se
             rows.append(row)
         elif not changes.is_revoked(*held) and (named := changes.to_current_grant(*held)):
             unlisted.discard(key := (held[0], held[1].canonical))
-            option = {"grant_option": str(changed[key].grant_option).lower()} if key in changed else {}
-            rows.append({**row, **option, **(name_cells(*named) if named != held else {})})
+            cells = _changeable_cells(changed[key]) if key in changed else {}
+            rows.append({**row, **cells, **(name_cells(*named) if named != held else {})})
     new = ((changes.to_current_grant(key[0], each.grant), each) for key, each in changed.items() if key in unlisted)
     return [*rows, *(_grant_row(*named, state) for named, state in new if named)]
 
@@ -316,14 +316,16 @@ def name_cells(grantee: Grantee, grant: Grant) -> dict[str, object]:
     return cells | {"role": name} if grant.is_membership else cells
 
 
+def _changeable_cells(state: GrantState) -> dict[str, object]:
+    """Return the cells that a statement can change in the row of an existing grant."""
+    return {"grant_option": str(state.grant_option).lower(), "expires_on": state.until}
+
+
 def _grant_row(grantee: Grantee, grant: Grant, state: GrantState) -> Row:
     """Return a row for any listing of a grant. Source of the columns: "SHOW GRANTS" in the SQL reference."""
     object_type, grantee_type = grant.type.replace(" ", "_"), grantee.type.replace(" ", "_")
-    row = name_cells(grantee, grant) | {
-        "created_on": state.time,
-        "privilege": grant.privilege,
-        "grant_option": str(state.grant_option).lower(),
-    }
+    row = name_cells(grantee, grant) | {"created_on": state.time, "privilege": grant.privilege}
+    row |= _changeable_cells(state)
     if grant.future and not grant.is_inherited:
         return row | {"grant_on": object_type, "grant_to": grantee_type}
     row |= {"granted_on": object_type, "granted_to": grantee_type, "granted_by": state.grantor}

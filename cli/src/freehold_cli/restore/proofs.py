@@ -11,6 +11,7 @@ from freehold.admission.grant_rules import ClusterRules, rule_of
 from freehold.claims.model import ClaimSpec, GrantRecord, Proof
 from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS
 from freehold.snowflake.client.errors import LoginFailed, SnowflakeError
+from freehold.snowflake.grants.expiration import declared_until
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.grant_listings import GrantReader, read_grantable
@@ -106,6 +107,7 @@ class Proofs:
         rules = [
             replace(rule_of(each), declared=True, grant_option=option, adopts=True, corrects=False) for each in claims
         ]
+        rules = [replace(rule, until=declared_until(managed.resource.spec, rule.grantee)) for rule in rules]
         planner = GrantPlanner(GrantReader(client, deps.listings.grants, -math.inf), deps.listings.objects, -math.inf)
         for index, claim in enumerate(claims):
             if claim.identity.identity.hash in self._moved:

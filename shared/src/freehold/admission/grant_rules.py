@@ -13,6 +13,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import NamedTuple, get_args
@@ -24,6 +25,7 @@ from freehold.admission.permissions import access_denial, permissions_of
 from freehold.admission.subject import Policy
 from freehold.api.access import WILDCARD, Operation
 from freehold.api.text import Verb
+from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name, namespace_class_of
 from freehold.catalog.resolve import Provider, read_pause, resolve_provider
 from freehold.claims.model import Claim, ClaimSpec, GrantRecord, OwnerConsent
@@ -31,13 +33,14 @@ from freehold.claims.store import ClaimLister
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector
+from freehold.snowflake.grants.expiration import declared_until
 from freehold.snowflake.grants.grant import Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec, is_observe_only
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.instances import is_grantee, trace_rule
 from freehold.snowflake.planner.grants.listings import Objects, TypedName
-from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec
+from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec, parse_rule
 from freehold.snowflake.planner.grants.undeclared import MayName
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.registry.protection import reached_part
@@ -66,7 +69,8 @@ def rule_of(claim: ClaimSpec) -> GrantRule:
     name = claim.identity.identity.name
     if not isinstance(name, Binding):
         raise TypeError(f"{name} is not a grant")
-    return GrantRule(name, claim.holder.resource_key, claim.grant or GrantRecord(), declared=not claim.released)
+    record = claim.grant or GrantRecord()
+    return GrantRule(name, claim.holder.resource_key, record, until=record.until, declared=not claim.released)
 
 
 def declared_rule(resource: Object, binding: Binding, claim: ClaimSpec | None) -> GrantRule:
@@ -81,6 +85,7 @@ def declared_rule(resource: Object, binding: Binding, claim: ClaimSpec | None) -
         resource.key,
         rule_of(claim).record if claim else GrantRecord(),
         grant_option=resource.spec.get("withGrantOption"),
+        until=declared_until(resource.spec, parse_rule(binding)[0]),
         adopts=policies.observe_only or policies.adoption_policy == "adopt",
         fails_if_exists=policies.adoption_policy == "fail-if-exists",
         restores=restores,
@@ -99,6 +104,9 @@ def with_resource(rule: GrantRule, resource: Object | None) -> GrantRule:
         return replace(rule, declared=False)
     observe_only = is_observe_only(resource.spec)
     removed = resource.deleting or is_removed_from_spec(resource, rule.binding, rule.record.moved_from)
+    if not removed and not rule.record.moved_from:
+        with suppress(InvalidName):
+            rule = replace(rule, until=declared_until(resource.spec, rule.grantee))
     return replace(
         rule,
         declared=not (removed or observe_only),

@@ -26,7 +26,7 @@ def creation_script(kind: Kind, spec: SnowflakeSpec, namespace: str, find: SpecF
         rules = [each for each in names if isinstance(each, Binding)]
         if any(each.is_pattern and not each.only_later for rule in rules for each in parse_rule(rule)[1]):
             omissions.append("a pattern also gets grants on the objects that it matches, which are not known offline")
-        return list(offline_statements(rules, grant_option=bool(getattr(spec, "with_grant_option", None)))), omissions
+        return offline_statements(rules, spec.model_dump(by_alias=True, exclude_none=True)), omissions
     if clone_source(spec):
         omissions.append("the clone is then altered where the spec differs from its source, which is not known offline")
     statements: list[Sql] = []

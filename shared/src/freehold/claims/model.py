@@ -222,6 +222,8 @@ class ObservedMembership(Model):
     """The created_on time of the grant."""
     created_on: tuple[int, ...]
     """The created_on times of the member and of the role. That of a database role is followed by its database's."""
+    until: datetime | None = None
+    """Time until which the grant must last. An earlier end is a lock-out. Unset for a permanent grant."""
 
 
 class CreateAttempt(Model):
@@ -608,6 +610,8 @@ class GrantRecord(OwningRecord):
     """Set once the role that the rule grants has been observed, and unset before Freehold revokes it. If the grant is
     missing while the role and the member are the same objects, that is a lock-out.
     """
+    until: datetime | None = None
+    """Time until which the rule may have granted its role. After that, it selects nothing. Unset if there is no end."""
     ineffective: IneffectiveGrant | None = None
     """Set if a GRANT had no visible effect, until all grants of the rule are observed."""
     grant_option: bool | None = None

@@ -221,9 +221,9 @@ temporary role grant ends on its own:
   - {sql: SHOW ROLES LIKE 'SUPPLIER', rows: [{assigned_to_users: 0}]}
   - {sql: REVOKE ROLE supplier FROM USER u, effect: []}
 
-# https://docs.snowflake.com/en/sql-reference/sql/grant-role; assumed: without RESET EXPIRATION, the longer grant wins
+# https://docs.snowflake.com/en/sql-reference/sql/grant-role
 expiration of a repeated role grant:
-  - {as: SECURITYADMIN, sql: "GRANT ROLE supplier TO USER u UNTIL '2027-02-01 01:00:00 +01:00'"}
+  - {as: SECURITYADMIN, sql: "GRANT ROLE supplier TO USER u UNTIL '2027-02-01 01:00:00+01:00'"}
   - {sql: SHOW GRANTS OF ROLE supplier, rows: [{expires_on: 1801440000000}]}
   - {sql: SHOW GRANTS TO USER u, rows: [{expires_on: null}, {expires_on: null}, {expires_on: 1801440000000}]}
   - {sql: "GRANT ROLE supplier TO USER u UNTIL '2027-02-01T00:00:00Z' RESET EXPIRATION", effect: []}
@@ -236,13 +236,15 @@ expiration of a repeated role grant:
   - GRANT ROLE supplier TO USER u FOR INTERVAL '1 DAY' RESET EXPIRATION
   - {later: 86401, sql: SHOW GRANTS OF ROLE supplier, rows: []}
 
-# https://docs.snowflake.com/en/sql-reference/sql/grant-role; assumed: a time in the past is refused
+# https://docs.snowflake.com/en/sql-reference/sql/grant-role; assumed: the texts of the errors 999999
 invalid expiration of a role grant:
-  - {as: SECURITYADMIN, sql: GRANT ROLE supplier TO ROLE r2 FOR INTERVAL '1 DAY', error: '001003'}
+  - {as: SECURITYADMIN, sql: GRANT ROLE supplier TO ROLE r2 FOR INTERVAL '1 DAY', error: '004903'}
   - {sql: GRANT ROLE supplier TO USER u RESET EXPIRATION, error: '001003'}
   - {sql: GRANT ROLE supplier TO USER u FOR INTERVAL '0 DAYS', error: '999999', text: Invalid interval}
   - {sql: GRANT ROLE supplier TO USER u FOR INTERVAL '1 WEEK', error: '999999', text: Invalid interval}
-  - {sql: GRANT ROLE supplier TO USER u UNTIL '2020-01-01', error: '999999', text: must be in the future}
+  - {sql: GRANT ROLE supplier TO USER u UNTIL '2020-01-01', error: '999999', text: needs a time zone}
+  - {sql: "GRANT ROLE supplier TO USER u UNTIL '2099-01-01 00:00:00'", error: '999999', text: needs a time zone}
+  - {sql: "GRANT ROLE supplier TO USER u UNTIL '2020-01-01T00:00:00Z'", error: '999999', text: must be in the future}
   - {sql: SHOW GRANTS OF ROLE supplier, rows: []}
 
 # https://docs.snowflake.com/en/release-notes/2026/other/2026-11-16-show-grants-include-hierarchy

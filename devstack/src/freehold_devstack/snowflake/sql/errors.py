@@ -617,6 +617,18 @@ def system_role(role: str, verb: str) -> SqlError:
     return SqlError(3042, "42501", f"{COMPILATION}Role '{role}' is a system object. {verb} cannot be performed.")
 
 
+def timed_grant_not_supported() -> SqlError:
+    return SqlError(4903, UNKNOWN_SQLSTATE, f"{COMPILATION}Timed grants are only supported for user-role grants.")
+
+
+def only_administrator(user: str) -> SqlError:
+    text = (
+        f"{COMPILATION}Role ACCOUNTADMIN cannot be granted with an expiration to user {user} since {user} is the only "
+        "ACCOUNTADMIN; the account would have no administrator once the grant expires."
+    )
+    return SqlError(4904, UNKNOWN_SQLSTATE, text)
+
+
 def dependent_grant(privilege: str, securable: str, role: str) -> SqlError:
     text = (
         f"{EXECUTION}Dependent grant of privilege '{privilege}' on securable '{securable}' to role '{role}' exists.  "

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from freehold.base.identity import Identity
 from freehold.snowflake.grants.grant import Grant, Grantee
@@ -81,12 +82,13 @@ class Disabled:
 
 @dataclass(frozen=True, slots=True)
 class Granted:
-    """A role makes grants to a grantee."""
+    """A role makes grants to a grantee. `until` is the expiration of a temporary membership."""
 
     grantee: Grantee
     grants: tuple[Grant, ...]
     role: str
     grant_option: bool = False
+    until: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,6 +25,7 @@ from freehold.snowflake.client.reads.edition import is_standard_edition
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.client.reads.user_grantees import with_exact_users
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector
+from freehold.snowflake.grants.expiration import expires_on, longest
 from freehold.snowflake.grants.grant import (
     ROLE_TYPES,
     TYPE_BY_SHOWN,
@@ -429,7 +430,8 @@ def merge_rows(grantee: Grantee, rows: Sequence[Row]) -> GrantRow:
     times = [each for row in rows if isinstance(each := row.get("created_on"), datetime)]
     grantors = sorted({str(row["granted_by"]) for row in rows if row.get("granted_by")})
     built_in = all(is_system_grant(grantee.type, Name(grantee.parts), row) for row in rows)
-    return GrantRow(min(times, default=None), any(map(has_grant_option, rows)), ", ".join(grantors), built_in)
+    has_option = any(map(has_grant_option, rows))
+    return GrantRow(min(times, default=None), has_option, ", ".join(grantors), built_in, longest(map(expires_on, rows)))
 
 
 def _may_be_among(unknown: Iterable[Row], targets: Collection[Grant]) -> set[Grant]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from functools import partial
 from typing import Protocol
 
@@ -103,11 +104,11 @@ class GrantPlanner:
         """Decide about the rules. Other claims are read only for a conflict, a REVOKE or an object that has moved.
 
         Args:
-            proof, logins: As for `decide` and `Account`.
+            proof, logins: As for `decide` and `Account`. The time of the proof is the current time.
             forbidden: The future grants that Snowflake has refused for lack of privileges. None if nothing is sent,
                 so that the privileges of the role do not matter.
         """
-        account = replace(await self._observe(rules, cluster), logins=logins)
+        account = replace(await self._observe(rules, cluster), logins=logins).at(proof.time)
         rules = [self._with_clones(each, account) for each in rules]
         if in_clones := [each for each in rules if each.record.clones]:
             account = replace(account, objects=await self._follow(in_clones, account.objects))
@@ -149,11 +150,13 @@ class GrantPlanner:
         grants = await self._read_grants(rules, objects)
         return reports.fingerprint(rules, Account(objects, grants))
 
-    async def find_undeclared(self, listed: RoleGrants, rules: Sequence[GrantRule], cluster: Cluster) -> Undeclared:
+    async def find_undeclared(
+        self, listed: RoleGrants, rules: Sequence[GrantRule], cluster: Cluster, now: datetime
+    ) -> Undeclared:
         """Return the grants of a role that none of the rules selects. They need only the state of their claims."""
         # Whatever its permissions are, a rule selects what it has recorded. Usually, no other grant is left.
         denied = [each.with_refused(((),)) for each in rules]
-        account = await self._with_objects_of(listed.candidates, denied, listed.account)
+        account = await self._with_objects_of(listed.candidates, denied, listed.account.at(now))
         found = find_undeclared(listed, denied, account)
         if not found.count:
             return found
@@ -384,8 +387,9 @@ async def _with_lockout_of_others(
     live = await cluster.list_rules(grantees, only_bulk=False) if grantees else []
     held = [other for other in live if other.declared]
     for other in (*removed, *held):
-        if lockouts.has_observed_same(other, rule, objects):
-            return replace(rule, record=rule.record.model_copy(update={"membership": other.record.membership}))
+        informed = replace(rule, record=rule.record.model_copy(update={"membership": other.record.membership}))
+        if lockouts.has_observed_same(other, rule, objects) and lockouts.was_revoked(informed, account):
+            return informed
     return rule
 
 

@@ -124,8 +124,7 @@ def test_statements_match_golden_cases(kind: Kind, case: dict[str, Any]) -> None
 async def test_grant_engine_matches_golden_cases(kind: Kind, case: dict[str, Any]) -> None:
     names = [each.binding for each in case_targets(kind, case_spec(kind, case)) if each.binding]
     if "create" in case and "objects" not in case:
-        option = case["spec"].get("withGrantOption", False)
-        _check_statements(case["create"], offline_statements(names, grant_option=option))
+        _check_statements(case["create"], offline_statements(names, case["spec"]))
         if "drop" in case:
             _check_steps(case["drop"], exact_steps(names, Action.REVOKE))
         return

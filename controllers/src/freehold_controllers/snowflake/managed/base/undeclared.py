@@ -129,11 +129,11 @@ class RoleSearch:
         cached = self._cached_claims(listed)
         claims = (parse_claim(stored).spec for stored in cached or ())
         rules = [rule_of(claim) for claim in claims if _is_rule(claim)]
-        found = await self._planner.find_undeclared(listed, rules, cluster)
+        found = await self._planner.find_undeclared(listed, rules, cluster, self.deps.now)
         if found.steps and (live or cached is None):
             # A claim precedes its GRANT, so the claims are read after the grants.
             rules += await cluster.list_rules({step.grantee for step in found.steps}, only_bulk=False)
-            found = await self._planner.find_undeclared(listed, rules, cluster)
+            found = await self._planner.find_undeclared(listed, rules, cluster, self.deps.now)
         return found
 
     def _cached_claims(self, listed: RoleGrants) -> list[Object] | None:

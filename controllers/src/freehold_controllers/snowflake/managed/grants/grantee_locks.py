@@ -70,7 +70,9 @@ def _find_contested_grantees(deps: Dependencies, resource: Object, rules: Iterab
             being_removed = [other for other in overlapping if _is_being_removed(deps, other)]
             for other in being_removed:
                 deps.tracker.track(rule.holder, Key(CLAIM.kind, "", other.identity.hash))
-            is_contested = bool(being_removed)
+            # The GRANT of a temporary membership replaces the expiration that another rule has just set.
+            may_reset_expiration = rule.grantee.type == "USER" and rule.membership and overlapping
+            is_contested = bool(being_removed or may_reset_expiration)
         else:
             is_contested = bool(overlapping) or rule.is_bulk
         if is_contested:

@@ -33,7 +33,7 @@ from freehold.snowflake.observer.grant_listings import HIDDEN_GRANTEE, GrantRead
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
-from freehold.snowflake.planner.grants.decision import Step
+from freehold.snowflake.planner.grants.decision import Action, Step
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.state import InSync
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -358,6 +358,9 @@ class ResourceRules:
             writer.record_event(Reason.GRANTED, f"granted {reports.format_steps(granted)}")
 
         corrected = work.corrections - without_effect
+        if shortened := {step for step in corrected if step.action is Action.SHORTEN}:
+            writer.record_event(Reason.DRIFT_CORRECTED, f"reset the expiration: {reports.format_steps(shortened)}")
+            corrected -= shortened
         options = {step for step in corrected if not step.action.is_grant}
         if options:
             writer.record_event(Reason.DRIFT_CORRECTED, f"revoked the grant option of {reports.format_steps(options)}")
@@ -366,9 +369,12 @@ class ResourceRules:
         if restored := corrected - options - regranted:
             writer.record_event(Reason.DRIFT_CORRECTED, f"missing and granted again: {reports.format_steps(restored)}")
 
-        # A declared rule revokes a privilege only on an object that has left its pattern.
+        # A declared rule revokes a privilege only on an object that has left its pattern, or a role that has ended.
         declared = (decision.rule.binding for decision in plan.decisions if decision.rule.declared)
         revoked = {step for binding in declared for step in work.revokes[binding]} - without_effect
+        if ended := {step for step in revoked if step.grant.is_membership}:
+            writer.record_event(Reason.REVOKED, f"revoked {reports.format_steps(ended)}, because until has passed")
+            revoked -= ended
         if revoked:
             message = f"revoked {pluralize(len(revoked), 'grant')} on renamed or moved objects that no longer match"
             may_name = await rule_set.cluster.name_filter()
@@ -390,7 +396,7 @@ class ResourceRules:
         if client.snowflake.is_dry_run:
             for note in reports.unmatched_notes(rules, plan.account.objects, with_names=True):
                 client.snowflake.note(note, client.tag)
-        writer.report_lockouts(reports.find_lockouts(decisions))
+        writer.report_lockouts(reports.find_lockouts(decisions, plan.account))
         writer.report_notice(Reason.GRANTED_AT_RESYNC, plan.limits.note(client.role))
         writer.report_notice(Reason.NOT_ALLOWED_BY_OWNER, reports.refusal_note(rules))
         writer.report_notice(Reason.NO_MATCH, unmatched)

@@ -121,6 +121,8 @@ class ClaimedRule:
         """Return True if a step corrects a change outside Freehold, such as a manual REVOKE, rather than an edit."""
         if step.action.is_grant:
             return step.grant in decision.restored
+        if step.action is Action.SHORTEN or decision.selection.has_ended:
+            return (step.grantee, step.grant) in decision.lengthened
         record = self.rule.record
         spec_may_have_changed = record.grant_option or not record.applied
         if step.action is Action.REVOKE_OPTION and spec_may_have_changed:

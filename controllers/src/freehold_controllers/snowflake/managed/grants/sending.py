@@ -95,8 +95,8 @@ def _effect_of(steps: Sequence[Step], role: str) -> Granted | Revoked:
     action = steps[0].action
     grantee = steps[0].grantee
     grants = tuple(step.grant for step in steps)
-    if action.is_grant:
-        return Granted(grantee, grants, role, grant_option=action is Action.GRANT_WITH_OPTION)
+    if action.is_grant or action is Action.SHORTEN:
+        return Granted(grantee, grants, role, grant_option=action is Action.GRANT_WITH_OPTION, until=steps[0].until)
     return Revoked(grantee, grants, only_option=action is Action.REVOKE_OPTION)
 
 
@@ -160,8 +160,10 @@ def explain_not_revoked(work: Work, steps: Collection[Step], account: Account, r
 
     There may be no error: a REVOKE of another role's grant can succeed without effect. So the grantors are named.
     """
-    noun = "grant" if any(step.action is Action.REVOKE for step in steps) else "grant option"
-    message = f"{pluralize(len(steps), noun)} cannot be revoked: {format_steps(steps)}"
+    actions = {step.action for step in steps}
+    noun = "grant option" if actions == {Action.REVOKE_OPTION} else "grant"
+    verb = "shortened" if actions == {Action.SHORTEN} else "revoked"
+    message = f"{pluralize(len(steps), noun)} cannot be {verb}: {format_steps(steps)}"
     if grantors := _find_grantors(steps, account):
         message += f", granted by {', '.join(sorted(grantors))}"
     error = _error_to_report(work, steps)

@@ -42,7 +42,7 @@ def parse_grant(parser: Parser, types: TypeRegistry) -> Statement:
     if role := _parse_role(parser):
         parser.expect("TO")
         grantee = _parse_role_grantee(parser, role)
-        expiration = parse_expiration(parser) if (role.kind, grantee.kind) == (ROLE, USER) else None
+        expiration = parse_expiration(parser)
         return GrantRole(role, grantee, _parse_grant_option(parser, grantee), expiration)
     privileges = parse_privileges(parser, types)
     securable = parse_securable(parser, types)

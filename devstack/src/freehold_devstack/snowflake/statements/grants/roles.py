@@ -21,10 +21,11 @@ from freehold_devstack.snowflake.sql.parser import Parser
 from freehold_devstack.snowflake.sql.results import DONE, ResultSet, status
 from freehold_devstack.snowflake.statements.grants import privileges, shares
 from freehold_devstack.snowflake.statements.grants.privileges import USAGE, find_grantor, revocable_grants
-from freehold_devstack.snowflake.statements.grants.targets import DATABASE_ROLE, ROLE, SHARE, Grantee
+from freehold_devstack.snowflake.statements.grants.targets import DATABASE_ROLE, ROLE, SHARE, USER, Grantee
 
 _UNITS = {"MINUTE": MILLISECONDS_PER_MINUTE, "HOUR": 60 * MILLISECONDS_PER_MINUTE, "DAY": MILLISECONDS_PER_DAY}
 _INTERVAL = re.compile(rf"0*([1-9][0-9]*) +({'|'.join(_UNITS)})S?")
+_TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(Z|[+-]\d\d:\d\d)")
 
 
 @dataclass(frozen=True)
@@ -39,14 +40,15 @@ class Expiration:
         return f"{self.keywords} '{self.value}'{' RESET EXPIRATION' if self.reset else ''}"
 
     def end(self, context: Context) -> int:
-        """Return the milliseconds since the Unix epoch. A timestamp without an offset is in the session's time zone.
+        """Return the milliseconds since the Unix epoch.
 
         Raises:
-            SqlError: The value is invalid, or not in the future.
+            SqlError: The value is invalid, has no time zone, or is not in the future.
         """
         if self.keywords == "UNTIL":
-            zone = str(context.session_parameter("TIMEZONE").value)
-            end = convert(self.value, DataType("VARCHAR"), DataType("TIMESTAMP_LTZ", (3,)), zone)
+            if not _TIMESTAMP.fullmatch(self.value):
+                raise errors.unnumbered(f"Invalid timestamp '{self.value}' for a role grant. It needs a time zone.")
+            end = convert(self.value, DataType("VARCHAR"), DataType("TIMESTAMP_LTZ", (3,)), "UTC")
             if not isinstance(end, int) or end <= context.now:
                 raise errors.unnumbered(f"The expiration '{self.value}' of a role grant must be in the future.")
             return end
@@ -88,6 +90,8 @@ class GrantRole:
         return StatementForm("GRANT", self.role.kind, self.role.name, f"TO {self.grantee}{option}{expiration}")
 
     def execute(self, context: Context) -> ResultSet:
+        if self.expiration and (self.role.kind, self.grantee.kind) != (ROLE, USER):
+            raise errors.timed_grant_not_supported()
         if self.role.kind == ROLE and self.role.name == (PUBLIC,):
             self.grantee.resolve(context, "GRANT")
             return status(
@@ -103,6 +107,8 @@ class GrantRole:
         grant = Grant(USAGE, role.id, grantee.id, grantor_id, context.now, self.grant_option, expires_on=end)
         existing = context.catalog.get_grant(grant.key)
         if existing and self._changes_expiration(existing.expires_on, end):
+            if existing.expires_on is None and _is_only_permanent_administrator(context, role, existing):
+                raise errors.only_administrator(context.format_path(grantee))
             context.catalog.grant(grant)
         else:
             privileges.add_grant(context, grant)
@@ -111,7 +117,7 @@ class GrantRole:
     def _changes_expiration(self, old: int | None, new: int | None) -> bool:
         """Return whether a repeated grant replaces the existing one, and with it its created_on. None is permanent.
 
-        RESET EXPIRATION sets exactly the new value. Without it, the longer grant is assumed to win.
+        RESET EXPIRATION sets exactly the new value. Without it, the longer grant wins.
         """
         if self.expiration and self.expiration.reset:
             return old != new
@@ -161,6 +167,14 @@ class RevokeRole:
         if counts.skipped:
             raise errors.dependents_skipped(counts.revoked, counts.skipped)
         return DONE
+
+
+def _is_only_permanent_administrator(context: Context, role: CatalogObject, grant: Grant) -> bool:
+    """Return whether a grant is the only permanent one of ACCOUNTADMIN."""
+    if role.name != "ACCOUNTADMIN":
+        return False
+    memberships = (other for other in context.catalog.grants_on(role) if other.privilege == USAGE)
+    return all(other.key == grant.key or other.expires_on is not None for other in memberships)
 
 
 def _with_granted_roles(context: Context, role: int) -> set[int]:

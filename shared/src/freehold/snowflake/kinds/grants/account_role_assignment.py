@@ -7,10 +7,11 @@ from typing import Annotated
 
 from freehold.api.common import Name, Reference
 from freehold.api.resource import Domain, Rule, exactly_one
-from freehold.api.text import Names
+from freehold.api.text import Names, Text
 from freehold.base.identifiers import InvalidName
+from freehold.snowflake.grants.expiration import parse_until
 from freehold.snowflake.model.capabilities import GrantImport, ImportOptions, VerifyOptions
-from freehold.snowflake.model.fields import identifying, prop, ref
+from freehold.snowflake.model.fields import checked, identifying, prop, ref
 from freehold.snowflake.model.kind import GrantKind, Kind
 from freehold.snowflake.model.property import set_to
 from freehold.snowflake.model.references import BindingsResolver, resolve_field
@@ -35,6 +36,10 @@ class AccountRoleAssignmentSpec(GranteeSpec):
     """Reference to the grantee User resource. Alternative to toUser."""
     with_grant_option: bool | None = prop("WITH GRANT OPTION", show="grant_option", reset=set_to(False))
     """Allows the grantee role to grant the role to others."""
+    until: Text | None = checked(parse_until, default=None, max_length=64)
+    """Time at which the user loses the role, with a time zone, such as 2027-01-08T17:00:00Z. Only for a user. Snowflake
+    ends the grant, even while Freehold is down.
+    """
 
 
 def _bindings(spec: AccountRoleAssignmentSpec, namespace: str, kinds: Mapping[str, Kind]) -> BindingsResolver:
@@ -70,6 +75,11 @@ ACCOUNT_ROLE_ASSIGNMENT = GrantKind(
             "!has(self.withGrantOption) || has(self.toRole) || has(self.toRoleRef)",
             "withGrantOption is not supported for a user; remove the field",
             "withGrantOption",
+        ),
+        Rule(
+            "!has(self.until) || has(self.toUser) || has(self.toUserRef)",
+            "only the grant of a role to a user can expire; use toUser or toUserRef, or remove until",
+            "until",
         ),
     ),
     imports=ImportOptions(

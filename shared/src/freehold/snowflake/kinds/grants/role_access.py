@@ -42,6 +42,7 @@ from freehold.snowflake.grants.entries import (
     is_plain,
     parse_entry,
 )
+from freehold.snowflake.grants.expiration import parse_until
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grantee, depth_of
 from freehold.snowflake.grants.levels import LEVELS, SCHEMA_CONTENTS, normalize_types
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_object_name
@@ -171,11 +172,22 @@ class OwnedFutureObjects(Model):
     """Types of the objects, such as TABLE."""
 
 
+class TemporaryUser(Model):
+    """A user who has an account role for a limited time."""
+
+    name: Annotated[Name, Names("USER", "grantTo")]
+    """Name of the user. Case-sensitive. It must not also be in users."""
+    until: Text = Field(max_length=64)
+    """Time at which the user loses the role, with a time zone, such as 2027-01-08T17:00:00Z."""
+
+
 class Members(Model):
     """The users and roles that a role is granted to."""
 
     users: list[Annotated[Name, Names("USER", "grantTo")]] | None = _items()
     """Names of the users. Case-sensitive. A database role applies only while the user's secondary roles are ALL."""
+    temporary_users: list[TemporaryUser] | None = _items()
+    """Users whose membership expires. Snowflake ends it, even while Freehold is down. Only for an account role."""
     roles: list[Annotated[_Dotted, Names("ROLE", "grantTo", _account_role)]] | None = _items()
     """Names of the roles. Case-sensitive. DATABASE.ROLE is a database role."""
     namespace: NamespaceName | None = None
@@ -252,6 +264,9 @@ def _entry_parsers(spec: RoleAccessSpec, role: Parts) -> Iterator[tuple[str, Cal
         for index, text in enumerate(names or ()):
             path = f"{field}[{index}]"
             yield path, partial(_membership_at, path, field, text, role)
+    for index, user in enumerate(members.temporary_users or ()):
+        path = f"members.temporaryUsers[{index}]"
+        yield path, partial(_temporary_membership, user, role, path)
     for object_type, field in (*LIST_BY_TYPE.items(), ("", "objects")):
         for index, item in enumerate(getattr(spec, field) or ()):
             path = f"{field}[{index}]"
@@ -304,6 +319,16 @@ def _reserved_ownership(target: Target, _spec: RoleAccessSpec) -> Iterator[Bindi
 def _membership_at(path: str, field: str, text: str, role: Parts) -> Entry:
     with errors_at(path):
         return _membership(field, text, role)
+
+
+def _temporary_membership(user: TemporaryUser, role: Parts, path: str) -> Entry:
+    """Return the same entry as for the name in `members.users`, so that a move between the lists only edits `until`."""
+    with errors_at(f"{path}.until"):
+        parse_until(user.until)
+    with errors_at(path):
+        if role[1:]:
+            raise InvalidName("the grant of a database role cannot expire; use an account role that is a member of it")
+        return _membership("members.users", user.name, role)
 
 
 def _membership(field: str, text: str, role: Parts) -> Entry:

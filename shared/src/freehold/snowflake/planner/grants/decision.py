@@ -31,9 +31,16 @@ correct` or `missingPolicy: Recreate`. A rule takes this observation over from a
 Only two things end it: the removal of all these rules, and Freehold's own REVOKE. A privilege on an object is no
 membership, and is granted again.
 
+**A membership expires** (`temporary.py`) at the `until` of its rule. The rule then selects nothing, and starts as a new
+one if it is extended. A membership lasts as long as the longest rule that keeps it: a rule lengthens it by a GRANT,
+and shortens it (`_add_shortenings`) to no less than the other rules need. An earlier end that was set by hand is a
+lock-out, and a later one is drift. With `adoptionPolicy: adopt`, a new permanent rule keeps an existing end as a
+lock-out too.
+
 **A privilege is revoked** (`_add_revokes`) if a rule with a proof gives it up, and no rule keeps it. A rule gives up:
 
 - all that it selects, once it is removed from its spec or its resource is deleted,
+- its membership, once its `until` is changed to a time in the past,
 - the grants on a match that has left its pattern,
 - the grants that reach an object or grantee whose owner has withdrawn its consent,
 - the grant option, once its spec no longer has it.
@@ -57,8 +64,9 @@ from typing import NamedTuple
 from freehold.base.identity import Name
 from freehold.claims.model import GrantRecord, Proof
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
+from freehold.snowflake.grants.expiration import has_passed, is_later, longest
 from freehold.snowflake.grants.grant import Grant, Grantee, depth_of
-from freehold.snowflake.planner.grants import instances, lockouts
+from freehold.snowflake.planner.grants import instances, lockouts, temporary
 from freehold.snowflake.planner.grants.absence import Absent, find_absent
 from freehold.snowflake.planner.grants.clones import precedes_clone
 from freehold.snowflake.planner.grants.instances import Recorded
@@ -77,12 +85,13 @@ _UNLISTED = GrantRow()
 
 
 class Action(Enum):
-    """The type of a statement."""
+    """The type of a statement. SHORTEN is written as a GRANT, but takes access away, and so counts as a REVOKE."""
 
     GRANT = "GRANT"
     GRANT_WITH_OPTION = "GRANT WITH GRANT OPTION"
     REVOKE = "REVOKE"
     REVOKE_OPTION = "REVOKE GRANT OPTION FOR"
+    SHORTEN = "SHORTEN"
 
     @property
     def is_grant(self) -> bool:
@@ -93,13 +102,14 @@ class Step(NamedTuple):
     """One action on one grant.
 
     `created_on` is the time of the object for a GRANT, and of the grant for a REVOKE. A replaced table therefore gets
-    another step than the one that was sent for the old table.
+    another step than the one that was sent for the old table. `until` is the expiration that the statement sets.
     """
 
     action: Action
     grantee: Grantee
     grant: Grant
     created_on: datetime | None = None
+    until: datetime | None = None
 
 
 @dataclass
@@ -119,7 +129,8 @@ class Decision:
         revoked_by_hand: The privileges among them whose object and grantee were not replaced.
         drifted: Missing grants that the management policies forbid restoring.
         lockout: The membership that was revoked outside Freehold and is not granted again, if there is one.
-        overruled: The other rules that have observed the membership which the steps revoke, and do not keep it.
+        lengthened: The memberships that were made to last longer outside Freehold.
+        overruled: The other rules that have observed the membership which the steps end, and do not keep it.
         kept: The grants that the rule gives up and another one keeps.
         awaited: The rules that must be applied before further grants are revoked.
         protected: The grants that the rule gives up and a login depends on.
@@ -138,6 +149,7 @@ class Decision:
     revoked_by_hand: set[Grant] = field(default_factory=set)
     drifted: set[Grant] = field(default_factory=set)
     lockout: Grant | None = None
+    lengthened: set[GrantTo] = field(default_factory=set)
     overruled: set[GrantRule] = field(default_factory=set)
     kept: set[GrantTo] = field(default_factory=set)
     awaited: set[GrantRule] = field(default_factory=set)
@@ -155,9 +167,9 @@ class Decision:
         may also own one that this one adopts without being asked to.
         """
         wants_to_revoke = self.awaited or self.protected or any(not step.action.is_grant for step in self.steps)
-        if wants_to_revoke:
+        if wants_to_revoke or self.lengthened:
             return self.selection.grants.keys()
-        if self.rule.adopts:
+        if self.rule.adopts and not self.lockout:
             return self.conflicts
         return self.conflicts | self.adopted
 
@@ -168,8 +180,8 @@ def decide(rules: Sequence[GrantRule], others: Sequence[GrantRule], account: Acc
     `others` are the rules of other resources for the same grantees. They can only resolve conflicts and prevent
     REVOKEs, so a decision without either is final without them.
     """
-    other_selections = [select(rule, account) for rule in others]
-    selections = [select(rule, account) for rule in rules]
+    other_selections = [select(temporary.renew(rule, account.now), account) for rule in others]
+    selections = [select(temporary.renew(rule, account.now), account) for rule in rules]
     proven = _ProvenRules([selection for selection in (*selections, *other_selections) if selection.rule.record.proof])
 
     decisions = []
@@ -185,6 +197,8 @@ def decide(rules: Sequence[GrantRule], others: Sequence[GrantRule], account: Acc
     for decision in decisions:
         if decision.record.proof:
             _add_revokes(decision, all_selections, account)
+            _add_shortenings(decision, all_selections, account)
+            _record_expiration(decision, account)
             decision.record = _record_with_creation_times(decision, account)
     return decisions
 
@@ -255,6 +269,8 @@ def _may_share_a_grant(rule: GrantRule, other: Selection) -> bool:
 def _decide_grants(selection: Selection, proven: _ProvenRules, account: Account, proof: Proof) -> Decision:
     """Return the decision for a declared rule with its proof and its GRANTs, or with the reason that it has none."""
     rule = selection.rule
+    if selection.has_ended:
+        return _decide_ended(selection, account, proof)
     decision = Decision(selection, rule.record, absent=find_absent(rule, account))
     if _would_reach_refused_schema(selection):
         decision.is_refused = True
@@ -268,12 +284,33 @@ def _decide_grants(selection: Selection, proven: _ProvenRules, account: Account,
         decision.record = decision.record.model_copy(update={"grant_option": True, "applied": None})
     if decision.absent:
         return decision
-    if rule.keeps_lockouts and lockouts.was_revoked(rule, account):
+    decision.record = temporary.with_spec_time(decision.record, rule)
+    if temporary.may_have_just_expired(rule, account):
+        return decision
+    adopts_permanently = rule.adopts and decision.adopted and rule.until is None
+    if rule.keeps_lockouts and adopts_permanently and temporary.ends_too_early(rule, account):
+        # A manifest that was imported from Terraform knows no expiration, and must not make the access permanent.
+        _record_membership(decision, account)
+        _keep_lockout(decision, account)
+    elif rule.keeps_lockouts and lockouts.was_revoked(rule, account):
         _keep_lockout(decision, account)
     else:
         _add_missing_grants(decision, account)
-        _record_membership(decision, account)
+        if not temporary.ends_too_early(rule, account):
+            _record_membership(decision, account)
     return decision
+
+
+def _decide_ended(selection: Selection, account: Account, proof: Proof) -> Decision:
+    """Return the decision for a declared rule whose `until` has passed. It grants nothing.
+
+    A rule that is already expired when it is first applied needs no check for its proof, because it selects nothing.
+    """
+    rule = selection.rule
+    if not rule.is_applied:
+        return Decision(selection, GrantRecord(proof=proof, until=rule.until))
+    absent = None if temporary.has_expired(rule, account.now) else find_absent(rule, account)
+    return Decision(selection, rule.record.model_copy(update={"ineffective": None}), absent=absent)
 
 
 def _keep_lockout(decision: Decision, account: Account) -> None:
@@ -282,7 +319,11 @@ def _keep_lockout(decision: Decision, account: Account) -> None:
     decision.absent = lockouts.find_vanished(rule, account.objects)
     if decision.absent or rule.membership is None:
         return
-    if rule.restores:
+    if observed := decision.record.membership:
+        # The lock-out must not end at the old time of a rule that is extended.
+        observed = observed.model_copy(update={"until": rule.until})
+        decision.record = decision.record.model_copy(update={"membership": observed})
+    if rule.restores or temporary.ends_too_early(rule, account):
         decision.lockout = rule.membership
     else:
         decision.drifted.add(rule.membership)
@@ -294,10 +335,8 @@ def _record_membership(decision: Decision, account: Account) -> None:
     A GRANT alone records nothing. If it fails or gets no response, the missing membership is then no lock-out.
     """
     rule = decision.rule
-    listed = account.grants_of(rule.grantee)
-    existing = listed.find(rule.membership) if rule.membership else None
-    if existing:
-        observed = lockouts.observe_membership(rule, listed.rows[existing], account.objects)
+    if row := temporary.find_row(rule, account):
+        observed = lockouts.observe_membership(rule, row, account.objects)
         decision.record = decision.record.model_copy(update={"membership": observed})
 
 
@@ -407,8 +446,7 @@ def _add_missing_grants(decision: Decision, account: Account) -> None:
             decision.before_clone.add(grant)
             continue
         existing = listed.find(grant)
-        is_in_effect = existing and (listed.rows[existing].grant_option or not rule.grant_option)
-        if is_in_effect:
+        if existing and _is_in_effect(listed.rows[existing], rule):
             continue
         if selector.is_pattern and grant in account.skipped_futures:
             continue
@@ -418,11 +456,16 @@ def _add_missing_grants(decision: Decision, account: Account) -> None:
                 decision.drifted.add(grant)
                 continue
             decision.restored.add(grant)
-        decision.steps.add(Step(action, rule.grantee, grant, created_on))
+        decision.steps.add(Step(action, rule.grantee, grant, created_on, rule.until))
     decision.revoked_by_hand = lockouts.find_revoked_privileges(decision.selection, decision.restored, desired, account)
     decision.desired = desired.keys()
     if not decision.steps:
         decision.record = _record_in_effect(decision.record, desired, objects)
+
+
+def _is_in_effect(row: GrantRow, rule: GrantRule) -> bool:
+    """Return True if an existing grant has the grant option that a rule needs, and lasts long enough."""
+    return (row.grant_option or not rule.grant_option) and not is_later(rule.until, row.expires_on)
 
 
 def _was_once_in_effect(record: GrantRecord, selector: Selector, created_on: datetime | None) -> bool:
@@ -481,6 +524,54 @@ def _forget_membership(decision: Decision, revoked: set[GrantTo], all_selections
             decision.overruled.add(other.rule)
 
 
+def _add_shortenings(decision: Decision, all_selections: Sequence[Selection], account: Account) -> None:
+    """Limit each selected membership to the latest `until` of the rules that keep it.
+
+    A removed rule does so too. If JO is a permanent member by one rule and a temporary one by another, the removal of
+    the first sends no REVOKE, and must not leave the permanent grant.
+    """
+    rule = decision.rule
+    selection = decision.selection
+    if not rule.membership or (rule.until is None and not _given_up_grants(selection)):
+        return
+    for grant_to in selection.grants.keys() - selection.unlisted:
+        row = _row_of(grant_to, account)
+        keepers = (other.rule for other in all_selections if kept_by(other, [grant_to], rule.holder.namespace))
+        until = longest(keeper.until for keeper in keepers)
+        if until is None or not is_later(row.expires_on, until):
+            continue
+        is_unedited = rule.declared and rule.record.applied and rule.record.until == rule.until
+        if is_login(grant_to, account):
+            decision.protected.add(grant_to)
+        elif is_unedited and not rule.corrects:
+            decision.lengthened.add(grant_to)
+            continue
+        else:
+            decision.steps.add(Step(Action.SHORTEN, *grant_to, row.created_on, until))
+            decision.lengthened.update([grant_to] if is_unedited else [])
+            decision.overruled.update(_find_longer_observers(grant_to, until, rule, all_selections))
+        decision.record = temporary.before_shortening(decision.record, row.expires_on, until)
+
+
+def _find_longer_observers(
+    grant_to: GrantTo, until: datetime, rule: GrantRule, all_selections: Sequence[Selection]
+) -> Iterator[GrantRule]:
+    """Yield the other rules that would take it for a lock-out if `rule` shortens a membership to `until`."""
+    for other in all_selections:
+        observed = other.rule.record.membership
+        is_other = other.rule.binding != rule.binding
+        if is_other and observed and is_later(observed.until, until) and grant_to in other.grants:
+            yield other.rule
+
+
+def _record_expiration(decision: Decision, account: Account) -> None:
+    """Record that a declared rule has expired, once its `until` has passed and it has nothing left to revoke."""
+    rule = decision.rule
+    is_unfinished = decision.steps or decision.protected or decision.awaited or decision.absent
+    if rule.declared and has_passed(rule.until, account.now) and not is_unfinished:
+        decision.record = decision.record.model_copy(update={"until": rule.until, "membership": None})
+
+
 def _given_up_grants(selection: Selection) -> Collection[GrantTo]:
     """Return the selected grants that a rule no longer wants. Another rule may still keep them."""
     rule = selection.rule
@@ -488,7 +579,7 @@ def _given_up_grants(selection: Selection) -> Collection[GrantTo]:
         return [(grantee, grant) for grantee, grant in selection.grants if _reaches(grant, rule.withdrawn)]
     if rule.only_option:
         return ()
-    if not rule.declared:
+    if not rule.declared or selection.has_ended:
         return selection.grants.keys()
     if rule.corrects:
         return selection.departed
@@ -602,7 +693,7 @@ def kept_by(other: Selection, grants: Iterable[GrantTo], namespace: str) -> set[
     """
     rule = other.rule
     is_other_namespace = rule.holder.namespace != namespace
-    if not rule.is_applied or not rule.declared:
+    if not rule.is_applied or not rule.declared or other.has_ended:
         return set()
     if is_other_namespace and rule.paused:
         return set()

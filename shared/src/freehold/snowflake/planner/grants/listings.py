@@ -9,13 +9,14 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import cached_property
 from typing import NamedTuple
 
 from freehold.base.identity import Name
 from freehold.claims.model import ClonePeriod
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector
+from freehold.snowflake.grants.expiration import has_passed
 from freehold.snowflake.grants.grant import Grant, Grantee
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.privileges import show_grants_names
@@ -176,12 +177,14 @@ class GrantRow(NamedTuple):
     Attributes:
         created_on: The time of the oldest row, or None if it has none.
         built_in: Snowflake makes the grant itself, and it cannot be revoked.
+        expires_on: The time at which the last row expires, or None if one is permanent.
     """
 
     created_on: datetime | None = None
     grant_option: bool = False
     granted_by: str = ""
     built_in: bool = False
+    expires_on: datetime | None = None
 
 
 @dataclass(frozen=True)
@@ -256,6 +259,7 @@ class Account:
         logins: The pairs of user and role with which protected ProviderConfigs log in.
         clones: The periods of the clones of the deciding namespace, by their names.
         maybe_restorable: The recorded objects that are missing, and whose SHOW ... HISTORY is incomplete.
+        now: The time that decides which memberships have expired. By default, none has.
     """
 
     objects: Objects = field(default_factory=Objects)
@@ -265,6 +269,16 @@ class Account:
     logins: frozenset[tuple[str, str]] = frozenset()
     clones: Mapping[Parts, ClonePeriod] = field(default_factory=dict)
     maybe_restorable: frozenset[Instance] = frozenset()
+    now: datetime = field(default=datetime.min.replace(tzinfo=UTC))
+
+    def at(self, now: datetime) -> Account:
+        """Return the account at a time. A listing that is shared, or from a slower clock, may have expired grants."""
+        grants = dict(self.grants)
+        for grantee, listed in self.grants.items():
+            if grantee.type == "USER":
+                rows = {grant: row for grant, row in listed.rows.items() if not has_passed(row.expires_on, now)}
+                grants[grantee] = replace(listed, rows=rows)
+        return replace(self, grants=grants, now=now)
 
     def grants_of(self, grantee: Grantee) -> GranteeGrants:
         """Return the grants of a grantee. One that was not read has none."""

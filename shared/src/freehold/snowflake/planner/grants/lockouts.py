@@ -15,12 +15,14 @@ from typing import NamedTuple
 from freehold.base.identity import Name
 from freehold.claims.model import ObservedMembership
 from freehold.snowflake.grants.entries import Selector
+from freehold.snowflake.grants.expiration import has_passed, is_later
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.planner.grants.absence import Absent
 from freehold.snowflake.planner.grants.instances import is_grantee
 from freehold.snowflake.planner.grants.listings import Account, GrantRow, Objects, milliseconds
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.selection import Selection, object_of
+from freehold.snowflake.planner.grants.temporary import ends_too_early, find_row
 
 _UNKNOWN = 0
 """Stands for a creation time that Freehold's role cannot see, such as that of a user which another role owns."""
@@ -44,6 +46,7 @@ def observe_membership(rule: GrantRule, row: GrantRow, objects: Objects) -> Obse
     observed = ObservedMembership(
         granted_on=milliseconds(row.created_on) if row.created_on else _UNKNOWN,
         created_on=tuple(milliseconds(time) if time else _UNKNOWN for time in times),
+        until=rule.until,
     )
     earlier = rule.record.membership
     is_older_than_objects = _UNKNOWN < observed.granted_on < max(observed.created_on)
@@ -59,16 +62,21 @@ def _observed_objects(rule: GrantRule, observed: ObservedMembership) -> Iterator
 
 
 def was_revoked(rule: GrantRule, account: Account) -> bool:
-    """Return True if the membership of a rule is missing, and was observed between the same role and member."""
+    """Return True if the membership of a rule is missing or shortened, and was observed between the same objects.
+
+    One that has lasted as long as was observed is not revoked. The spec may have been extended since.
+    """
     observed = rule.record.membership
     if observed is None or not lacks_membership(rule, account):
         return False
-    return not _has_new_object(rule, observed, account.objects)
+    row = find_row(rule, account)
+    has_lasted = has_passed(observed.until, account.now) or (row and not is_later(observed.until, row.expires_on))
+    return not has_lasted and not _has_new_object(rule, observed, account.objects)
 
 
 def lacks_membership(rule: GrantRule, account: Account) -> bool:
-    """Return True if a rule declares a membership that SHOW GRANTS does not list."""
-    return rule.membership is not None and account.grants_of(rule.grantee).find(rule.membership) is None
+    """Return True if a rule declares a membership that SHOW GRANTS does not list, or that expires too early."""
+    return rule.membership is not None and (find_row(rule, account) is None or ends_too_early(rule, account))
 
 
 def _has_new_object(rule: GrantRule, observed: ObservedMembership, objects: Objects) -> bool:

@@ -20,7 +20,7 @@ from freehold.api.messages import RemedyByReader
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import join_exact, qualified
 from freehold.base.identity import Identity, Name, digest, is_entry
-from freehold.base.text import format_names, pluralize
+from freehold.base.text import format_names, format_time, pluralize
 from freehold.claims.model import Claim
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
@@ -31,6 +31,7 @@ from freehold.snowflake.planner.grants.decision import Decision, Step
 from freehold.snowflake.planner.grants.instances import Recorded, Trace, exact_names, is_exact
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, Objects, TypedName, timestamp_of
 from freehold.snowflake.planner.grants.rule import GrantRule
+from freehold.snowflake.planner.grants.temporary import find_row
 from freehold.snowflake.planner.grants.undeclared import MayName
 
 FUTURE_GRANTS_REMEDY = (
@@ -167,7 +168,8 @@ def _grant_lines(rule: GrantRule, listed: GranteeGrants) -> Iterator[str]:
         row = listed.rows[grant]
         # The members of a role are listed without their grant option, unless the rule sets it.
         has_option = row.grant_option and (rule.grant_option is not None or not grant.is_membership)
-        yield repr((rule.grantee, grant.canonical, timestamp_of(row.created_on), has_option, row.granted_by))
+        times = timestamp_of(row.created_on), timestamp_of(row.expires_on)
+        yield repr((rule.grantee, grant.canonical, times, has_option, row.granted_by))
 
 
 # --- Declared rules ---
@@ -254,8 +256,8 @@ def _renamed_with_grants(decision: Decision) -> dict[Recorded, Name]:
     return trace.renamed | left
 
 
-def find_lockouts(decisions: Iterable[Decision]) -> list[Lockout]:
-    """Return the memberships that were revoked outside Freehold, and are not granted again."""
+def find_lockouts(decisions: Iterable[Decision], account: Account) -> list[Lockout]:
+    """Return the memberships that were revoked or shortened outside Freehold, and are not granted again."""
     found = []
     for decision in decisions:
         grant = decision.lockout
@@ -265,7 +267,12 @@ def find_lockouts(decisions: Iterable[Decision]) -> list[Lockout]:
         if grant.provided_role:
             role = f"{grant.provided_role_type.lower()} {grant.provided_role_name}"
         member = decision.rule.grantee
-        found.append(Lockout(f"{role} revoked from {member}", f"{role} was revoked from {member}"))
+        row = find_row(decision.rule, account)
+        if row and row.expires_on:
+            description = f"the grant of {role} to {member} expires at {format_time(row.expires_on)}"
+            found.append(Lockout(f"{role} shortened for {member}", description))
+        else:
+            found.append(Lockout(f"{role} revoked from {member}", f"{role} was revoked from {member}"))
     return sorted(found, key=lambda lockout: lockout.name)
 
 
@@ -311,6 +318,14 @@ def find_problems(decisions: Sequence[Decision], role: str) -> Iterator[Blocked]
             Reason.EXTERNAL_OBJECT_MISSING,
             f"revoked outside Freehold: {_format_grants(drifted)}.",
             remedy="To restore the grants, set managementPolicies.missingPolicy to Recreate.",
+            condition="DriftDetected",
+        )
+    uncorrected = (decision.lengthened for decision in decisions if not decision.rule.corrects)
+    if lengthened := set[GrantTo]().union(*uncorrected):
+        yield Blocked(
+            Reason.DRIFT_DETECTED,
+            f"extended or made permanent outside Freehold: {_format_grants(lengthened)}.",
+            remedy="Change until to match, or remove managementPolicies.driftPolicy to reset the expiration.",
             condition="DriftDetected",
         )
 
@@ -374,6 +389,13 @@ def check_observed(decisions: Iterable[Decision]) -> Blocked | None:
 
 def check_removed(decision: Decision) -> Blocked | None:
     """Return the reason that a rule has not revoked some grants that it no longer wants, or None."""
+    if decision.protected and decision.rule.declared and decision.rule.until:
+        return Blocked.retrying(
+            Reason.DESTRUCTIVE_CHANGE,
+            f"{_format_grants(decision.protected)} does not expire, because a ProviderConfig logs in with this user "
+            "and role, and Freehold would lock itself out.",
+            remedy="Change the ProviderConfig first, or remove until.",
+        )
     if decision.protected:
         return Blocked.retrying(
             Reason.DELETE_BLOCKED,
@@ -553,4 +575,8 @@ def _format_grants(grants: Iterable[GrantTo]) -> str:
 
 def format_steps(steps: Iterable[Step]) -> str:
     """Return the grants of the first few steps for a message, each with its grantee."""
-    return _format_grants((step.grantee, step.grant) for step in steps)
+    texts = []
+    for step in steps:
+        until = f" UNTIL {format_time(step.until)}" if step.until else ""
+        texts.append(f"{step.grant.binding(step.grantee.part)}{until}")
+    return format_names(sorted(texts))

@@ -9,6 +9,7 @@ which are names or patterns with privileges. A *proof* in the claim says that th
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from functools import cached_property, lru_cache
 
 from freehold.api.access import WILDCARD
@@ -31,6 +32,7 @@ class GrantRule:
         holder: The resource.
         record: The record in the claim.
         grant_option: The resource's `withGrantOption`.
+        until: The time at which its membership expires, or None. It comes from the record if the spec was not read.
         declared: The resource has the rule in its spec, and is neither terminating nor observe-only.
         paused: The resource is paused.
         refused: The matching objects and containers on which their owners or the registry refuse grants now. It has ()
@@ -54,6 +56,7 @@ class GrantRule:
     holder: Key
     record: GrantRecord = field(default_factory=GrantRecord)
     grant_option: bool | None = None
+    until: datetime | None = None
     declared: bool = True
     paused: bool = False
     refused: tuple[Parts, ...] = ()

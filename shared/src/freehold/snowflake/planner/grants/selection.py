@@ -15,8 +15,9 @@ from functools import cached_property
 
 from freehold.base.identity import Name
 from freehold.snowflake.grants.entries import Parts, Selector, expand, is_within
+from freehold.snowflake.grants.expiration import has_passed
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, Grant
-from freehold.snowflake.planner.grants import instances
+from freehold.snowflake.planner.grants import instances, temporary
 from freehold.snowflake.planner.grants.clones import precedes_clone
 from freehold.snowflake.planner.grants.instances import Trace
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, Objects, TypedName
@@ -31,6 +32,7 @@ class Selection:
         grants: Each grant with the selector that matches it.
         departed: Those on matches that have left the pattern.
         unlisted: Those that the rule may have sent, and that SHOW GRANTS does not list.
+        has_ended: The `until` of the rule has passed, so it wants none of its grants.
     """
 
     rule: GrantRule
@@ -38,6 +40,7 @@ class Selection:
     grants: dict[GrantTo, Selector] = field(default_factory=dict)
     departed: set[GrantTo] = field(default_factory=set)
     unlisted: set[GrantTo] = field(default_factory=set)
+    has_ended: bool = False
 
     @cached_property
     def recorded(self) -> set[TypedName]:
@@ -48,6 +51,9 @@ class Selection:
 def select(rule: GrantRule, account: Account) -> Selection:
     """Return the grants that a rule selects, under the names that their grantees and objects have now."""
     selection = Selection(rule, instances.trace_rule(rule, account.objects))
+    selection.has_ended = has_passed(rule.until, account.now)
+    if temporary.has_expired(rule, account.now):
+        return selection
     _add_listed_grants(selection, account)
     if rule.may_have_unlisted_grants:
         _add_unlisted_grants(selection, account)

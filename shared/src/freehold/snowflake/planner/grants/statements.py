@@ -11,12 +11,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from freehold.base import sql
 from freehold.base.identity import Binding, namespace_class_of
 from freehold.base.sql import Sql
+from freehold.base.text import format_time
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector, expand
+from freehold.snowflake.grants.expiration import declared_until
 from freehold.snowflake.grants.grant import OWNERSHIP, ROLE_TYPES, Grant, Grantee, container_part
 from freehold.snowflake.planner.grants.decision import Action, Decision, Step
 from freehold.snowflake.planner.grants.listings import Account
@@ -116,7 +118,7 @@ def _combine_into_on_all(
     """
     groups = defaultdict[tuple[object, ...], list[Statement]](list)
     for statement in statements:
-        action, grantee, grant, _ = statement.steps[0]
+        action, grantee, grant, *_ = statement.steps[0]
         is_in_container = not grant.future and not grant.is_membership and len(grant.parts) > depth
         if is_in_container:
             container = grant.parts[:depth]
@@ -170,7 +172,7 @@ class _OnAllCheck:
 
     def is_safe(self, steps: Sequence[Step], container: Parts) -> bool:
         """Return True if ON ALL does nothing but take the steps, even for an object that is created meanwhile."""
-        action, _, grant, _ = steps[0]
+        action, _, grant, *_ = steps[0]
         if grant.provided_role or not SECURABLES[grant.type].supports_all:
             return False
         if grant.type == "DYNAMIC TABLE" and self.account.objects.inventory.skipped.get(grant.type):
@@ -205,7 +207,7 @@ class _OnAllCheck:
         REVOKE ON ALL would also remove a grant that another rule keeps. A future grant that stays on the container or
         its database counts too: it gives the privilege on a new object, which ON ALL must not revoke.
         """
-        _, grantee, first_grant, _ = steps[0]
+        _, grantee, first_grant, *_ = steps[0]
         listed = self.account.grants_of(grantee)
         if not listed.complete:
             return False
@@ -247,7 +249,7 @@ def _sort_key(grant: Grant) -> tuple[object, ...]:
 
 def _build_statement(steps: Sequence[Step], *, all_in: Parts | None, cascade: bool) -> Statement:
     """Return one statement with the privileges of all steps, on their object or ON ALL in the container `all_in`."""
-    action, grantee, grant, _ = steps[0]
+    action, grantee, grant, *_ = steps[0]
     if grant.provided_role:
         return Statement(tuple(steps), _provided_role_sql(steps[0]))
     securable = grant.securable
@@ -259,7 +261,7 @@ def _build_statement(steps: Sequence[Step], *, all_in: Parts | None, cascade: bo
     if grant.is_membership:
         last = grant.binding(grantee.part)
     verb = "GRANT"
-    if not action.is_grant:
+    if action in (Action.REVOKE, Action.REVOKE_OPTION):
         verb = action.value
         last = bindings.to_revoke_syntax(last)
     leading_privileges = "".join(f"{bindings.parse_grant(binding).privilege}, " for binding in leading)
@@ -269,12 +271,15 @@ def _build_statement(steps: Sequence[Step], *, all_in: Parts | None, cascade: bo
         it=sql.name_sql(last),
         end=sql.keywords(_last_clause(steps[0], cascade=cascade)),
     )
+    if until := steps[0].until:
+        # Without RESET EXPIRATION, an existing grant that lasts longer would stay as it is.
+        text = sql.sql("{grant} UNTIL {time} RESET EXPIRATION", grant=text, time=sql.literal(format_time(until)))
     return Statement(tuple(steps), text, all_in)
 
 
 def _last_clause(step: Step, *, cascade: bool) -> str:
     """Return the keywords that follow the grantee, with a leading space, or an empty string."""
-    action, grantee, grant, _ = step
+    action, grantee, grant, *_ = step
     if action is Action.GRANT_WITH_OPTION:
         return " WITH GRANT OPTION"
     takes_cascade = grantee.type in ROLE_TYPES and not grant.is_inherited and grant.privilege != OWNERSHIP
@@ -303,13 +308,13 @@ def exact_steps(rules: Iterable[Binding], action: Action) -> set[Step]:
     return steps
 
 
-def offline_statements(rules: Sequence[Binding], *, grant_option: bool = False) -> list[Sql]:
-    """Return the GRANTs for rules in an account of which nothing is known, as for a script.
+def offline_statements(rules: Sequence[Binding], spec: Mapping[str, Any]) -> list[Sql]:
+    """Return the GRANTs for the rules of a valid spec in an account of which nothing is known, as for a script.
 
     A pattern for all objects of a container becomes ON ALL. Any other, such as `D.S.FACT_*`, would need a listing, and
     gives no statement.
     """
-    action = Action.GRANT_WITH_OPTION if grant_option else Action.GRANT
+    action = Action.GRANT_WITH_OPTION if spec.get("withGrantOption") else Action.GRANT
     on_all = defaultdict[tuple[Grantee, str, Parts], list[Step]](list)
     for rule in rules:
         grantee, selectors = parse_rule(rule)
@@ -318,7 +323,8 @@ def offline_statements(rules: Sequence[Binding], *, grant_option: bool = False) 
             if container and selector.selects_all(selector.type, container):
                 grants = [Grant(privilege, selector.type, container) for privilege in selector.privileges]
                 on_all[grantee, selector.type, container] += [Step(action, grantee, grant) for grant in grants]
-    statements = build_statements(exact_steps(rules, action), Account())
+    exact = (step._replace(until=declared_until(spec, step.grantee)) for step in exact_steps(rules, action))
+    statements = build_statements(exact, Account())
     for (_, _, container), steps in on_all.items():
         statements.append(_build_statement(steps, all_in=container, cascade=False))
     return [statement.sql for statement in statements]

@@ -142,7 +142,9 @@ def find_undeclared(listed: RoleGrants, rules: Iterable[GrantRule], account: Acc
     imported_databases = _imported_databases(listed, account)
     steps = set[Step]()
     for grantee, grant in listed.candidates:
-        row = account.grants_of(grantee).rows[grant]
+        row = account.grants_of(grantee).rows.get(grant)
+        if row is None:
+            continue  # It has expired since it was listed.
         if (grantee, grant) in selected:
             if row.grant_option and (grantee, grant) not in selected_with_option:
                 steps.add(Step(Action.REVOKE_OPTION, grantee, grant, row.created_on))
@@ -295,7 +297,7 @@ def _visible_names(found: Undeclared, may_name: MayName) -> Iterator[str]:
 
     A condition must not show a tenant the names of objects outside the allow-lists of its ProviderConfig.
     """
-    for action, grantee, grant, _ in found.steps:
+    for action, grantee, grant, *_ in found.steps:
         is_member = grantee != found.role
         if is_member:
             if may_name(grantee.type, grantee.parts):

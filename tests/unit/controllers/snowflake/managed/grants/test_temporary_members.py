@@ -73,7 +73,7 @@ class TimedEstate(AccessEstate):
         session = self._engine.session_as(role="PUBLIC", user="BOB")
         session.secondary = "ALL"
         try:
-            self._engine.execute(session, "DESCRIBE TABLE D.S.A")
+            self._engine.run(session, "DESCRIBE TABLE D.S.A")
         except errors.SqlError:
             return False
         return True
@@ -333,4 +333,4 @@ async def test_plan_shows_the_statements_of_the_controller(rig: TimedEstate, kin
     for hours, expected in ((5, rig.statement(5)), (1, rig.statement(1)), (PERMANENT, GRANT), (-1, REVOKE)):
         spec = {name: value for name, value in rig.fields(kind, hours).items() if value}
         (entry,) = await rig.plan({key: {"roleName": "ANALYST", **spec}})
-        assert (list(map(str, entry.statements)), entry.action.value) == ([expected], "update")
+        assert (list(map(str, entry.statements)), entry.action.value) == ([expected], "alter")

@@ -178,6 +178,7 @@ spec:
                         items: {format: int64, type: integer}
                         type: array
                       grantedOn: {format: int64, type: integer}
+                      until: {format: date-time, type: string}
                     required: [grantedOn, createdOn]
                     type: object
                   movedFrom: {type: string}
@@ -198,6 +199,7 @@ spec:
                     required: [origin, role, time]
                     type: object
                   revoked: {type: boolean}
+                  until: {format: date-time, type: string}
                 type: object
               holder:
                 properties:

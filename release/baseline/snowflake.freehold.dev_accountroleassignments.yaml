@@ -66,6 +66,7 @@ spec:
                   namespace: {maxLength: 253, minLength: 1, type: string}
                 required: [name]
                 type: object
+              until: {maxLength: 64, type: string}
               useRole: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
               withGrantOption: {type: boolean}
             type: object
@@ -75,6 +76,7 @@ spec:
             - {rule: '!has(self.roleName) || !has(self.toRole) || self.roleName != self.toRole'}
             - {rule: '!has(self.roleName) || self.roleName != ''PUBLIC'''}
             - {rule: '!has(self.withGrantOption) || has(self.toRole) || has(self.toRoleRef)'}
+            - {rule: '!has(self.until) || has(self.toUser) || has(self.toUserRef)'}
           status:
             default: {observedGeneration: -1}
             properties:

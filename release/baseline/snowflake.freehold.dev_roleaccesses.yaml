@@ -118,6 +118,15 @@ spec:
                     items: {maxLength: 1024, minLength: 1, type: string}
                     maxItems: 1000
                     type: array
+                  temporaryUsers:
+                    items:
+                      properties:
+                        name: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
+                        until: {maxLength: 64, type: string}
+                      required: [name, until]
+                      type: object
+                    maxItems: 1000
+                    type: array
                   users:
                     items: {maxLength: 255, minLength: 1, pattern: '^[^\x00]+$', type: string}
                     maxItems: 1000

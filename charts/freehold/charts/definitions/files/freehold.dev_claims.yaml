@@ -575,10 +575,20 @@ spec:
                           type: integer
                           format: int64
                         type: array
+                      until:
+                        format: date-time
+                        type: string
+                        description: Time until which the grant must last. An earlier end is a lock-out. Unset for a permanent
+                          grant.
                     required:
                     - grantedOn
                     - createdOn
                     type: object
+                  until:
+                    format: date-time
+                    type: string
+                    description: Time until which the rule may have granted its role. After that, it selects nothing. Unset
+                      if there is no end.
                   ineffective:
                     description: Set if a GRANT had no visible effect, until all grants of the rule are observed.
                     properties:

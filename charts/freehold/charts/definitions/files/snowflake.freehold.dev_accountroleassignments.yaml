@@ -226,6 +226,11 @@ spec:
               withGrantOption:
                 type: boolean
                 description: Allows the grantee role to grant the role to others.
+              until:
+                maxLength: 64
+                type: string
+                description: Time at which the user loses the role, with a time zone, such as 2027-01-08T17:00:00Z. Only for
+                  a user. Snowflake ends the grant, even while Freehold is down.
             type: object
             x-kubernetes-validations:
             - rule: '(has(self.roleName) ? 1 : 0) + (has(self.roleRef) ? 1 : 0) == 1'
@@ -242,6 +247,9 @@ spec:
             - rule: '!has(self.withGrantOption) || has(self.toRole) || has(self.toRoleRef)'
               message: withGrantOption is not supported for a user; remove the field
               fieldPath: .withGrantOption
+            - rule: '!has(self.until) || has(self.toUser) || has(self.toUserRef)'
+              message: only the grant of a role to a user can expire; use toUser or toUserRef, or remove until
+              fieldPath: .until
           status:
             description: Most recently observed state of the object.
             properties:

@@ -300,6 +300,28 @@ spec:
                     type: array
                     description: Names of the users. Case-sensitive. A database role applies only while the user's secondary
                       roles are ALL.
+                  temporaryUsers:
+                    items:
+                      description: A user who has an account role for a limited time.
+                      properties:
+                        name:
+                          description: Name of the user. Case-sensitive. It must not also be in users.
+                          maxLength: 255
+                          minLength: 1
+                          pattern: ^[^\x00]+$
+                          type: string
+                        until:
+                          description: Time at which the user loses the role, with a time zone, such as 2027-01-08T17:00:00Z.
+                          maxLength: 64
+                          type: string
+                      required:
+                      - name
+                      - until
+                      type: object
+                    maxItems: 1000
+                    type: array
+                    description: Users whose membership expires. Snowflake ends it, even while Freehold is down. Only for
+                      an account role.
                   roles:
                     items:
                       maxLength: 1024

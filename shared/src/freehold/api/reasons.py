@@ -87,6 +87,9 @@ class Reason(StrEnum):
     NO_MATCH = "NoMatch"
     """A name in `except` of a RoleAccess matches no object. Remedy: Correct its spelling and case, unless the object is
     created later."""
+    MEMBER_NOT_FOUND = "MemberNotFound"
+    """A user or role in `members` of a RoleAccess does not exist. It gets the role if it is created. Remedy: Remove a
+    member that was dropped, or correct its name."""
     NOT_DECLARED = "NotDeclared"
     """The role has privileges or members that no resource declares. Remedy: Declare them, or set `spec.undeclared` to
     `Revoke` or `Ignore`."""

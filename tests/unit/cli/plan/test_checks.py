@@ -241,11 +241,11 @@ BOB = ("User", {"name": "BOB", "deletionPolicy": "Delete"})
 
 
 @pytest.mark.slow
-async def test_dropped_user_that_a_role_still_has_is_denied(estate: Estate) -> None:
+async def test_dropped_user_that_a_role_still_has_is_a_warning(estate: Estate) -> None:
     await apply(estate, {"bob": BOB, "a": access(user="BOB")})
-    assert await plan_and_apply(estate, {"a": access(user="BOB")}) == {
-        "a": 'spec.members.users[0]: user "BOB" is dropped by this plan; remove it from this spec, or keep it'
-    }
+    warning = 'spec.members.users[0]: user "BOB" is dropped by this plan; remove it from this spec, or keep it'
+    assert warning in (await plan(estate, {"a": access(user="BOB")}))["a"].notes
+    assert await plan_and_apply(estate, {"a": access(user="BOB")}) == {}
 
 
 @pytest.mark.slow

@@ -132,7 +132,9 @@ class EntryBuilder:
         """Return the findings about the names in a spec. A resource that is in sync and unaffected is not checked."""
         if resource.key in self._reconciler.hidden:
             return self._reconciler.hidden[resource.key]
-        if not (mentions_removed_name or entry.statements or entry.action is PlanAction.DENY):
+        # No statement is sent for a new member that does not exist.
+        is_edited = entry.before != entry.after
+        if not (mentions_removed_name or is_edited or entry.statements or entry.action is PlanAction.DENY):
             return Findings()
         outcome = self._outcomes.get(resource.key)
         return await self._checks.check(resource, outcome.blocked if outcome else None)

@@ -35,6 +35,7 @@ from freehold_cli.dry_run.reconciler import DryRun
 from freehold_cli.manifests.locations import LocatedError, locate_errors
 from freehold_cli.plan.output import PlanAction, PlanEntry
 from freehold_cli.plan.request import Manifests
+from freehold_cli.plan.snowflake.members import Member, find_members
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.common.status import REFERENCES_RESOLVED
 from freehold_controllers.snowflake.managed.base.client import ExternalClient
@@ -102,8 +103,9 @@ def _as_denial(entry: PlanEntry, errors: Sequence[LocatedError]) -> PlanEntry:
 class NameChecks:
     """Looks up the names in the specs of a plan."""
 
-    def __init__(self, run: DryRun, list_failed: Callable[[], Manifests]) -> None:
-        """`list_failed` returns the manifests that the plan has denied so far."""
+    def __init__(self, run: DryRun, list_failed: Callable[[], Manifests], stored: Mapping[Key, Object | None]) -> None:
+        """`list_failed` returns the manifests that the plan has denied so far. `stored` has their earlier versions."""
+        self._stored = stored
         self._run = run
         self._deps = run.deps
         self._list_failed = list_failed
@@ -133,7 +135,7 @@ class NameChecks:
     async def check(self, resource: Object, blocked: Blocked | None) -> Findings:
         """Return the findings for a resource. `blocked` is the result of its reconcile.
 
-        Queries are sent only for a resource that has statements or waits for a dependency.
+        Queries are sent only for a resource that has statements or new members, or waits for a dependency.
         """
         findings = Findings(notes=list(self._run.refusals.notes.get(resource.key, ())))
         has_other_problem = blocked is not None and not blocked.lacks_dependency
@@ -146,7 +148,9 @@ class NameChecks:
             if isinstance(resolved, Resolved) and resolved.names:
                 login = await self._deps.connector.login(resource.key, *managed.provider)
                 client = self._deps.external_client(managed, login, managed.kind.target_for(resolved.names[0]))
-                await self._check_names(findings, managed, client, blocked)
+                members = find_members(managed.spec, resolved.names, self._stored.get(resource.key, resource))
+                await self._check_members(findings, managed, client, members)
+                await self._check_names(findings, managed, client, blocked, members)
                 await self._check_follow_up(findings, resource, client)
         except SnowflakeError as error:
             findings.errors.append(f"the names in the spec cannot be looked up: {error}")
@@ -155,11 +159,36 @@ class NameChecks:
             return findings
         return findings
 
-    async def _check_names(
-        self, findings: Findings, managed: ManagedResource, client: ExternalClient, blocked: Blocked | None
+    async def _check_members(
+        self, findings: Findings, managed: ManagedResource, client: ExternalClient, members: Iterable[Member]
     ) -> None:
-        """Add a finding for each object that the spec names and that is not found."""
+        """Add a finding for each new member that is not found, and each earlier one that the plan drops or renames."""
+        changes = self._run.snowflake.changes(client.settings)
+        for named, is_new in members:
+            if is_new:
+                missing = await self._run.refusals.names.find_missing(client, named.type, named.name)
+            else:
+                missing = find_removed(changes, named.type, named.name)
+            if missing is None:
+                continue
+            message = FieldMessage(self._format_missing(managed.key, named, missing, client), f"spec.{named.field}")
+            if is_new or missing.new_name:
+                self._add_finding(findings, managed, named, missing, message)
+            else:
+                findings.notes.append(message)
+
+    async def _check_names(
+        self,
+        findings: Findings,
+        managed: ManagedResource,
+        client: ExternalClient,
+        blocked: Blocked | None,
+        members: Iterable[Member],
+    ) -> None:
+        """Add a finding for each object that the spec names and that is not found, except for the `members`."""
+        checked = {(named.type, named.name, named.verb) for named, _ in members}
         named_objects = await self._list_named_objects(managed, is_blocked=blocked is not None)
+        named_objects = [named for named in named_objects if (named.type, named.name, named.verb) not in checked]
         for named, missing in await self._find_missing(managed, client, named_objects, is_blocked=blocked is not None):
             message = FieldMessage(self._format_missing(managed.key, named, missing, client), f"spec.{named.field}")
             self._add_finding(findings, managed, named, missing, message)

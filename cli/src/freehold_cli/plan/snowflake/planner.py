@@ -42,7 +42,7 @@ class SnowflakePlanner:
         self._read_ahead = ReadAhead(self._state, secrets, progress)
         self._reconciler = PlanReconciler(self._state, self._read_ahead, secrets, progress)
         self._scheduler = self._reconciler.scheduler
-        self._checks = NameChecks(run, self._list_failed)
+        self._checks = NameChecks(run, self._list_failed, self._state.stored)
         self._denied_manifests = dict(rejected)
 
     @property

@@ -18,7 +18,7 @@ from freehold.snowflake.observer.future_grants import find_limits
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, find_classes, read_grantable
 from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.planner.grants import instances, lockouts, reports
-from freehold.snowflake.planner.grants.absence import find_absent
+from freehold.snowflake.planner.grants.absence import find_absent, is_member_unlisted
 from freehold.snowflake.planner.grants.clones import format_clones, possible_clones, update_clones
 from freehold.snowflake.planner.grants.decision import Action, Decision, decide
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, ListingKey, Objects, TypedName
@@ -109,6 +109,8 @@ class GrantPlanner:
                 so that the privileges of the role do not matter.
         """
         account = replace(await self._observe(rules, cluster), logins=logins).at(proof.time)
+        if any(rule.declared and rule.grantee.type != "USER" and is_member_unlisted(rule, account) for rule in rules):
+            account = replace(account, sees_all_roles=await self.reader.observer.can_see_all())
         rules = [self._with_clones(each, account) for each in rules]
         if in_clones := [each for each in rules if each.record.clones]:
             account = replace(account, objects=await self._follow(in_clones, account.objects))

@@ -1,4 +1,4 @@
-"""The wait of a new grant for a grantee that its own namespace declares.
+"""The wait of a grant for a grantee that a resource declares.
 
 The webhook admits such a grant, because it is usually applied together with its grantee. A namespace *owns* a grantee
 once the grantee's *claim*, the record of which resource manages it, has a *proof* that it was created or adopted.
@@ -12,7 +12,8 @@ from freehold.api.common import WaitingFor
 from freehold.api.reasons import OBJECT_LOST, Reason
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import Resolved, resolve
-from freehold.kube.objects import Object
+from freehold.claims.model import CLAIM
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.grant import Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import is_observe_only
@@ -41,6 +42,18 @@ async def check_grantees_owned(prepared: PreparedResource, grantees: Collection[
             if grantee := await _find_unowned_grantee(prepared, unready, grantees):
                 message = f"nothing is granted to {grantee} until {key}, which declares it, has created or adopted it"
                 raise ReconcileError.waiting(Reason.DEPENDENCY_NOT_READY, message, waiting_for=WaitingFor.resource(key))
+
+
+async def watch_grantee(prepared: PreparedResource, grantee: Grantee) -> None:
+    """Enqueue a resource when another one claims or creates a grantee that does not exist.
+
+    A RoleAccess is Ready without that member, so it is not retried. The User may be next in the same apply.
+    """
+    deps = prepared.deps
+    identity = Identity(prepared.login.account.key, grantee.type, Name(grantee.parts))
+    deps.tracker.track(prepared.managed.key, Key(CLAIM.kind, "", identity.hash))
+    if claim := await deps.store.read(identity.hash):
+        deps.tracker.track(prepared.managed.key, claim.spec.holder.resource_key)
 
 
 async def _find_unowned_grantee(

@@ -51,7 +51,7 @@ from freehold_controllers.snowflake.managed.base.status import ObjectResult
 from freehold_controllers.snowflake.managed.grants import sending, undeclared_code
 from freehold_controllers.snowflake.managed.grants.future_grants import report_overriding_schemas
 from freehold_controllers.snowflake.managed.grants.grantee_locks import lock_contested_grantees
-from freehold_controllers.snowflake.managed.grants.grantees import check_grantees_owned
+from freehold_controllers.snowflake.managed.grants.grantees import check_grantees_owned, watch_grantee
 from freehold_controllers.snowflake.managed.grants.removed_rules import MAX_WAIT, RuleRemoval
 from freehold_controllers.snowflake.managed.grants.rules import UNLISTED_ATTEMPTS, ClaimedRule, RuleSet
 from freehold_controllers.snowflake.managed.grants.unclaimed_rules import find_unclaimed_rules
@@ -400,6 +400,10 @@ class ResourceRules:
         writer.report_notice(Reason.GRANTED_AT_RESYNC, plan.limits.note(client.role))
         writer.report_notice(Reason.NOT_ALLOWED_BY_OWNER, reports.refusal_note(rules))
         writer.report_notice(Reason.NO_MATCH, unmatched)
+        writer.report_notice(Reason.MEMBER_NOT_FOUND, reports.missing_members_note(decisions))
+        for decision in decisions:
+            if decision.lacks_member:
+                await watch_grantee(self.prepared, decision.rule.grantee)
         may_name = await rule_set.cluster.name_filter()
         writer.report_notice(Reason.RENAMED_EXTERNALLY, reports.renamed_note(decisions, may_name))
         self.ctx.observed_deep = self.ctx.depth == "deep"
@@ -427,7 +431,8 @@ class ResourceRules:
         """Return the rows for the status, with the fingerprint that lets a resync skip the resource if that is safe.
 
         A skipped privilege must be tried again, and a renamed object must be followed. A lock-out ends if its member is
-        replaced, which the fingerprint does not show. Only a reconcile handles these.
+        replaced, and a missing member may be created, which the fingerprint does not show. Only a reconcile handles
+        these.
         """
         skipped = {rule.binding for rule in self.skipped}
         decisions = [
@@ -439,7 +444,8 @@ class ResourceRules:
         ]
         has_moved = any(decision.selection.trace.renamed or decision.selection.departed for decision in decisions)
         has_lockout = any(decision.lockout for decision in decisions)
-        if skipped or has_moved or has_lockout or not self.ctx.has_resyncs:
+        lacks_member = any(decision.lacks_member for decision in decisions)
+        if skipped or has_moved or has_lockout or lacks_member or not self.ctx.has_resyncs:
             return Outcome(rows)
         return Outcome(rows, reports.fingerprint([decision.rule for decision in decisions], plan.account))
 

@@ -40,6 +40,7 @@ from freehold.snowflake.grants.grant import ROLE_TYPES
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.observer.grant_listings import GrantReader, ReadUnfinished
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
+from freehold.snowflake.planner.grants.absence import absent_grantee, is_member_unlisted
 from freehold.snowflake.planner.grants.decision import Action, Decision, Step, next_steps
 from freehold.snowflake.planner.grants.listings import GrantTo
 from freehold.snowflake.planner.grants.rule import GrantRule
@@ -261,6 +262,7 @@ class RuleSet:
             steps = next_steps(untried)
             await run_concurrently([partial(self._write_record, decision, steps, plan) for decision in plan.decisions])
             if not steps and (has_live_objects or not _needs_live_objects(plan)):
+                self._note_rejected_members(plan)
                 return plan
             await self._forget_overruled_memberships(plan, steps)
             async with members_lock(self.deps, self.managed, needed=_assigns_role(steps)):
@@ -274,6 +276,18 @@ class RuleSet:
             elif objects_since is None:
                 objects_since = first_listed
         raise work.in_progress(self._format_progress(plan))
+
+    def _note_rejected_members(self, plan: GrantPlan) -> None:
+        """Mark the members of a RoleAccess as absent that are not listed, and that a GRANT has not found either.
+
+        A tenant's role can grant to a role that it cannot list, so only the GRANT shows whether that role exists.
+        """
+        for decision in plan.decisions:
+            errors = (self.work.attempts.get(step) for step in decision.steps if step.action.is_grant)
+            is_rejected = any(error and error.error_class is ErrorClass.MISSING for error in errors)
+            if is_rejected and is_member_unlisted(decision.rule, plan.account):
+                decision.absent = absent_grantee(decision.rule)
+                decision.steps.clear()
 
     async def _find_untried_steps(self, plan: GrantPlan) -> set[Step]:
         """Return the steps of a plan that were not sent yet and may be sent now. Add forbidden ones to `forbidden`."""

@@ -25,7 +25,7 @@ from freehold.snowflake.client.errors import NOT_GRANTED_NUMBERS, LoginFailed, S
 from freehold.snowflake.observer.grant_listings import target_of
 from freehold.snowflake.planner.grants.decision import Action, Step
 from freehold.snowflake.planner.grants.listings import Account
-from freehold.snowflake.planner.grants.reports import FUTURE_GRANTS_REMEDY, format_steps
+from freehold.snowflake.planner.grants.reports import DROPPED_REMEDY, FUTURE_GRANTS_REMEDY, format_steps
 from freehold.snowflake.planner.grants.statements import MAX_SINGLE_STATEMENTS, Statement
 from freehold.snowflake.sql.remedies import or_account_grant
 from freehold_controllers.snowflake.managed.base.client import ExternalClient
@@ -150,9 +150,11 @@ def explain_not_granted(work: Work, steps: Collection[Step], role: str) -> Block
         blocked = blocked.with_remedy(FUTURE_GRANTS_REMEDY)
     if error.number in NOT_GRANTED_NUMBERS:
         return replace(blocked.with_backoff(), reason=Reason.GRANT_NOT_EXECUTED)
-    if error.error_class is ErrorClass.MISSING and not error.remedy:
-        return blocked.with_remedy(f"Create the object, correct its name, or grant role {role} a privilege on it.")
-    return blocked
+    if error.error_class is not ErrorClass.MISSING:
+        return blocked
+    if not error.remedy:
+        blocked = blocked.with_remedy(f"Create the object, correct its name, or grant role {role} a privilege on it.")
+    return blocked.with_remedy(DROPPED_REMEDY)
 
 
 def explain_not_revoked(work: Work, steps: Collection[Step], account: Account, role: str) -> Blocked:

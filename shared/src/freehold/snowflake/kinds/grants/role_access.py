@@ -182,7 +182,7 @@ class TemporaryUser(Model):
 
 
 class Members(Model):
-    """The users and roles that a role is granted to."""
+    """The users and roles that a role is granted to. One that does not exist gets the role once it is created."""
 
     users: list[Annotated[Name, Names("USER", "grantTo")]] | None = _items()
     """Names of the users. Case-sensitive. A database role applies only while the user's secondary roles are ALL."""

@@ -31,10 +31,29 @@ def find_absent(rule: GrantRule, account: Account) -> Absent | None:
     """Return the grantee, object or container that a rule waits for, or None."""
     absent = next(absent_securables(rule, account), None)
     if absent is None:
-        return None
+        return absent_grantee(rule) if _is_member_absent(rule, account) else None
     if absent.provided_role:
         return Absent(absent.provided_role_type, absent.provided_role_name)
     return Absent(absent.type, str(Name(absent.parts)))
+
+
+def absent_grantee(rule: GrantRule) -> Absent:
+    """Return the value that stands for the grantee of a rule."""
+    return Absent(rule.grantee.type, str(Name(rule.grantee.parts)))
+
+
+def is_member_unlisted(rule: GrantRule, account: Account) -> bool:
+    """Return True for a member of a RoleAccess that neither SHOW GRANTS nor a complete listing of its type has."""
+    if not rule.is_member_entry or rule.membership is None:
+        return False
+    listing = account.objects.listing_of(*rule.grantee)
+    is_listed = Name(rule.grantee.parts) in listing or account.grants_of(rule.grantee).find(rule.membership)
+    return listing.complete and not is_listed
+
+
+def _is_member_absent(rule: GrantRule, account: Account) -> bool:
+    """Return True if a member provably does not exist. SHOW USERS names all users, but a role may be hidden."""
+    return is_member_unlisted(rule, account) and (rule.grantee.type == "USER" or account.sees_all_roles)
 
 
 def absent_securables(rule: GrantRule, account: Account) -> Iterator[Grant]:

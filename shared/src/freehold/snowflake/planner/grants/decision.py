@@ -20,6 +20,8 @@ have the current names.
 or inherited grant is not made on a database with a schema in which the rule is refused. A pattern makes no future grant
 on a type that the account's edition lacks.
 
+**A missing member** (`absence.py`) of a RoleAccess is no failure. It gets the role once it exists.
+
 **An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
 the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Any other existing grant is a
 *conflict*, and the whole rule is not applied. A grant needs no adoption if a rule with a proof selects it, or if it
@@ -67,7 +69,7 @@ from freehold.snowflake.grants.entries import Parts, Selector, is_within
 from freehold.snowflake.grants.expiration import has_passed, is_later, longest
 from freehold.snowflake.grants.grant import Grant, Grantee, depth_of
 from freehold.snowflake.planner.grants import instances, lockouts, temporary
-from freehold.snowflake.planner.grants.absence import Absent, find_absent
+from freehold.snowflake.planner.grants.absence import Absent, absent_grantee, find_absent
 from freehold.snowflake.planner.grants.clones import precedes_clone
 from freehold.snowflake.planner.grants.instances import Recorded
 from freehold.snowflake.planner.grants.listings import Account, GrantRow, GrantTo, Objects, latest
@@ -158,6 +160,11 @@ class Decision:
     @property
     def rule(self) -> GrantRule:
         return self.selection.rule
+
+    @property
+    def lacks_member(self) -> bool:
+        """True if the rule is a member of a RoleAccess that does not exist, such as a user that SCIM has dropped."""
+        return self.rule.is_member_entry and self.absent == absent_grantee(self.rule)
 
     @property
     def contested(self) -> Collection[GrantTo]:

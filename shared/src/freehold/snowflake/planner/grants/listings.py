@@ -260,6 +260,7 @@ class Account:
         clones: The periods of the clones of the deciding namespace, by their names.
         maybe_restorable: The recorded objects that are missing, and whose SHOW ... HISTORY is incomplete.
         now: The time that decides which memberships have expired. By default, none has.
+        sees_all_roles: A role that is not listed does not exist. It is only checked if a member is not listed.
     """
 
     objects: Objects = field(default_factory=Objects)
@@ -270,6 +271,7 @@ class Account:
     clones: Mapping[Parts, ClonePeriod] = field(default_factory=dict)
     maybe_restorable: frozenset[Instance] = frozenset()
     now: datetime = field(default=datetime.min.replace(tzinfo=UTC))
+    sees_all_roles: bool = False
 
     def at(self, now: datetime) -> Account:
         """Return the account at a time. A listing that is shared, or from a slower clock, may have expired grants."""

@@ -38,6 +38,7 @@ FUTURE_GRANTS_REMEDY = (
     "Without MANAGE GRANTS, Snowflake allows future grants only in a managed access schema that the role owns. "
     "Name a schema, and set spec.managedAccess on its Schema."
 )
+DROPPED_REMEDY = "If it was dropped on purpose, remove it from the spec, or delete this resource."
 
 
 @dataclass(frozen=True)
@@ -227,6 +228,17 @@ def refusal_note(rules: Iterable[GrantRule]) -> str:
     )
 
 
+def missing_members_note(decisions: Iterable[Decision]) -> str:
+    """Return the message about the members of a RoleAccess that do not exist, or an empty string."""
+    members = sorted(str(decision.absent) for decision in decisions if decision.lacks_member)
+    if not members:
+        return ""
+    return (
+        f"spec.members: not found in Snowflake: {format_names(members)}. Remove a member that was dropped, or correct "
+        "its name. A member that is created later gets the role."
+    )
+
+
 def renamed_note(decisions: Iterable[Decision], may_name: MayName) -> str:
     """Return the message about objects and grantees that have grants of a rule under new names, or an empty string."""
     renamed = set()
@@ -304,12 +316,13 @@ def find_problems(decisions: Sequence[Decision], role: str) -> Iterator[Blocked]
         )
     if refused := [str(decision.rule) for decision in decisions if decision.is_refused]:
         yield refused_in_schema(refused)
-    if absent := sorted({decision.absent for decision in decisions if decision.absent}, key=str):
+    awaited = {decision.absent for decision in decisions if decision.absent and not decision.lacks_member}
+    if absent := sorted(awaited, key=str):
         names = format_names([str(securable) for securable in absent])
         yield Blocked.missing_dependency(
             Reason.DEPENDENCY_NOT_READY,
             f"nothing is granted for {names}, which does not exist or is not visible to role {role}.",
-            remedy="Create it, correct its name, or grant the role a privilege on it.",
+            remedy=f"Create it, correct its name, or grant the role a privilege on it. {DROPPED_REMEDY}",
             waiting_for=wait_for_object(absent[0].type, absent[0].name, NOT_FOUND),
             caused_by_others=True,
         )

@@ -96,6 +96,12 @@ class GrantRule:
                 return grant
         return None
 
+    @cached_property
+    def is_member_entry(self) -> bool:
+        """True for a user or role in `members` of a RoleAccess. That member is the grantee."""
+        entry = parse_entry(self.binding)
+        return entry is not None and MEMBER in entry.privileges
+
     @property
     def membership_objects(self) -> list[tuple[str, Name]]:
         """The member and the role of a `membership`, which ends if one of them is dropped.

@@ -239,7 +239,8 @@ async def test_dropped_role_or_member_is_no_lockout(rig: AccessEstate, spelling:
     key = await rig.declare(spelling)
     rig.run(f"DROP {'ROLE ANALYST' if dropped == 'role' else spelling.grantee}")
     assert await rig.settle() == []
-    assert (rig.not_ready_reason(key), lockouts(rig, key)) == ("DependencyNotReady", [])
+    is_only_a_notice = dropped != "role" and "members" in spelling.spec
+    assert (rig.not_ready_reason(key), lockouts(rig, key)) == ("" if is_only_a_notice else "DependencyNotReady", [])
     await rig.remove(key)
 
 

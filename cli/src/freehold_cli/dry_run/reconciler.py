@@ -7,7 +7,7 @@ to its later reads, and it skips the time that it would wait.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -15,7 +15,7 @@ from typing import Self
 
 from freehold.api.blocked import Blocked
 from freehold.audit.write_tag import WriteCause
-from freehold.base.identity import Binding, Identity, Name
+from freehold.base.identity import Identity, Name
 from freehold.catalog.provider_reference import reader_of
 from freehold.kube.events import EventRecorder
 from freehold.kube.memory import ScratchApi
@@ -23,9 +23,6 @@ from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.effects import Created, Dropped, Effect, Renamed
 from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.grants.object_scope import parse_bulk_ownership
-from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.registry.declaration import Declaration, account_key
 from freehold.snowflake.registry.markers import Marker, RegistryState
@@ -33,6 +30,7 @@ from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_cli.dry_run.client import DryRunClient, Recorded
 from freehold_cli.dry_run.refusals import Refusals
 from freehold_controllers.runtime.worker import RetryableError
+from freehold_controllers.snowflake.affected_rules import find_naming
 from freehold_controllers.snowflake.managed.base.context import Dependencies
 from freehold_controllers.snowflake.managed.base.handler import ReconcileContext
 from freehold_controllers.snowflake.managed.base.status import ManagedStatusWriter
@@ -47,9 +45,6 @@ MAX_WAITS = 8
 """Number of times that a dry run skips time for resources that make no progress."""
 
 _MIN_SKIP = timedelta(seconds=15)
-
-_Container = tuple[str, tuple[str, ...]]
-"""The key of an account, and the name parts of a database or schema in it, if any."""
 
 
 def time_to_skip(wait: timedelta, earlier_waits: int) -> timedelta:
@@ -148,7 +143,6 @@ class DryRun(ResourceReconciler):
         super().__init__(self.deps)
         self._outcomes: dict[Key, Outcome] = {}
         self._refused_reads: set[Key] = set()
-        self._patterns: dict[_Container, set[Key]] | None = None
 
     async def run(self, key: Key, not_before: float) -> Outcome:
         """Reconcile a resource once. Raises `ApiError` if the cluster cannot be read."""
@@ -174,22 +168,8 @@ class DryRun(ResourceReconciler):
         for identity in (each for effect in effects for each in _changed_objects(account, effect)):
             followers = self.deps.claim_index.followers_of(identity).values()
             affected.update(each.holder for each in followers if not each.released)
-            for depth in range(len(identity.parts) + 1):
-                affected |= self._find_patterns().get((account, identity.parts[:depth]), set())
+            affected |= find_naming(self.deps.claim_index, identity)
         return affected
-
-    def _find_patterns(self) -> Mapping[_Container, set[Key]]:
-        """Return the holders of the claims on many objects, by the container that they name. It is computed once."""
-        if self._patterns is None:
-            self._patterns = defaultdict(set)
-            for holder, claims in self.deps.claim_index.holders.items():
-                key = Key(*holder[1:])
-                if not KINDS[key.kind].has_bindings:
-                    continue
-                for identity in self.deps.claim_index.identities(claims):
-                    for prefix in _pattern_prefixes(key, identity):
-                        self._patterns[identity.account, prefix].add(key)
-        return self._patterns
 
     async def reconcile_steps(self, ctx: ReconcileContext) -> None:
         await super().reconcile_steps(ctx)
@@ -233,12 +213,3 @@ def _changed_objects(account: str, effect: Effect) -> Iterator[Identity]:
             yield effect.new
     elif effect.kind.ownership_grant:
         yield from Identity(account, "", target.binding).named_objects[-1:]
-
-
-def _pattern_prefixes(holder: Key, claimed: Identity) -> list[tuple[str, ...]]:
-    """Return the containers in which a claim of a binding applies to objects that it does not name."""
-    if scope := parse_bulk_ownership(claimed.name):
-        return [scope.container]
-    if not (KINDS[holder.kind].is_grant_rule and isinstance(claimed.name, Binding) and claimed.is_bulk):
-        return []
-    return [each.prefix for each in parse_rule(claimed.name)[1] if each.is_pattern]

@@ -19,8 +19,9 @@ from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
 
-from freehold.base.identity import Binding, Identity, Name, containers_of
-from freehold.claims.model import ClaimSpec, Holder
+from freehold.api.access import WILDCARD
+from freehold.base.identity import Binding, Identity, Name, containers_of, is_entry
+from freehold.claims.model import BulkBinding, ClaimSpec, Holder
 from freehold.claims.renames import NameChange, followed_objects
 from freehold.kube.objects import Key, Object
 from freehold_controllers.common.compact_sets import CompactSet, with_member, without_member
@@ -34,6 +35,8 @@ _HolderKey = tuple[str, str, str, str]
 _ContainerKey = tuple[str, tuple[str, ...]]
 """Account key and outermost name part. Bindings have no container, so their name is empty."""
 
+_BulkKey = tuple[str, str]
+"""Account key and outermost name part of the objects that a binding applies to. `*` stands for any pattern."""
 
 _Selector = tuple[str | int | None, ...]
 """A key that claims are looked up by, such as `("released", namespace)`. It covers all kinds, as a live list does."""
@@ -76,6 +79,9 @@ class ClaimIndex:
         self._by_container: defaultdict[_ContainerKey, dict[str, _ClaimedObject]] = defaultdict(dict)
         self._by_holder: defaultdict[_HolderKey, dict[str, bool]] = defaultdict(dict)
         self._by_grantee: defaultdict[tuple[str, bool], dict[Identity, Key]] = defaultdict(dict)
+        self._bulk: defaultdict[_BulkKey, dict[str, BulkBinding]] = defaultdict(dict)
+        self._unproven: defaultdict[Identity, dict[str, Key]] = defaultdict(dict)
+        self._awaiting: dict[str, BulkBinding] = {}
         self._reservations: dict[_HolderKey, CompactSet[str]] = {}
         self._followers: dict[str, Follower] = {}
         self._by_followed: defaultdict[Identity, dict[str, Follower]] = defaultdict(dict)
@@ -135,10 +141,32 @@ class ClaimIndex:
         if is_pointer:
             # No object has the old name any more, so no container has it inside.
             return
+        if isinstance(identity.name, Binding) and not spec.released:
+            self._add_binding(name, identity, spec, holder)
         current_holder = None if spec.released else holder
         self._by_container[_container_key(identity)][name] = _ClaimedObject(identity, current_holder)
         if spec.may_own_object:
             self._add_follower(name, Follower(holder, released=not spec.held, objects=followed_objects(spec)))
+
+    def _add_binding(self, name: str, identity: Identity, spec: ClaimSpec, holder: Key) -> None:
+        """Index a binding for the events that wake its holder. One that may own something is a follower too."""
+        if key := _bulk_key(identity):
+            is_applied = spec.proof is not None and not (spec.grant and spec.grant.revoked)
+            binding = BulkBinding(identity, holder, is_applied, spec.grant.awaited_schemas if spec.grant else None)
+            self._bulk[key][name] = binding
+            if binding.awaited_schemas:
+                self._awaiting[name] = binding
+        if not spec.may_own_object:
+            for named in identity.named_objects:
+                self._unproven[named][name] = holder
+
+    def _remove_binding(self, name: str, identity: Identity, spec: ClaimSpec) -> None:
+        if key := _bulk_key(identity):
+            _remove_entry(self._bulk, key, name)
+        self._awaiting.pop(name, None)
+        if not spec.may_own_object:
+            for named in identity.named_objects:
+                _remove_entry(self._unproven, named, name)
 
     def _add_follower(self, name: str, follower: Follower) -> None:
         """Index a claim by the objects that it lies inside or names. That of a database, for example, has none."""
@@ -160,6 +188,8 @@ class ClaimIndex:
         if grantee := identity.grantee_hash:
             _remove_entry(self._by_grantee, (grantee, identity.is_bulk), identity)
         _remove_entry(self._by_container, _container_key(identity), name)
+        if isinstance(identity.name, Binding):
+            self._remove_binding(name, identity, spec)
         if follower := self._followers.pop(name, None):
             for followed in follower.objects:
                 _remove_entry(self._by_followed, followed, name)
@@ -232,6 +262,36 @@ class ClaimIndex:
         bulk_flags = (True, False) if grant.is_bulk else (True,)
         for is_bulk in bulk_flags:
             yield from self._by_grantee.get((grantee, is_bulk), {}).items()
+
+    def bindings_naming(self, identity: Identity) -> Iterator[Key]:
+        """Yield the holders of the bindings that name an object, or something in it, without a wildcard."""
+        yield from self._unproven.get(identity, {}).values()
+        for name, follower in self._by_followed.get(identity, {}).items():
+            if not follower.released and isinstance(self._identities[name].name, Binding):
+                yield follower.holder
+
+    def bulk_bindings_in(self, account: str, outermost: str) -> Iterator[BulkBinding]:
+        """Yield the bindings on many objects that may reach names with this first part."""
+        for part in dict.fromkeys((outermost, WILDCARD)):
+            yield from self._bulk.get((account, part), {}).values()
+
+    def bulk_bindings_beside(self, binding: Identity) -> Iterator[BulkBinding]:
+        """Yield the bindings on many objects that may reach the same database as another such binding."""
+        key = _bulk_key(binding)
+        if key is None:
+            return
+        account, outermost = key
+        if outermost != WILDCARD:
+            yield from self.bulk_bindings_in(account, outermost)
+            return
+        for (other_account, _), bindings in self._bulk.items():
+            if other_account == account:
+                yield from bindings.values()
+
+    @property
+    def awaiting(self) -> Collection[BulkBinding]:
+        """The grant rules that wait to make a future grant on a schema."""
+        return self._awaiting.values()
 
     def held_by(self, holder: Holder) -> frozenset[str]:
         """Return the names of the claims that a resource holds, except Released ones, pointers and reservations."""
@@ -420,6 +480,22 @@ def _remove_entry(index: defaultdict[_K, dict[_E, Any]], key: _K, entry: _E) -> 
 def _container_key(identity: Identity) -> _ContainerKey:
     """Return the key under which a database and all objects in it are indexed together."""
     return identity.account, identity.parts[:1]
+
+
+def _bulk_key(identity: Identity) -> _BulkKey | None:
+    """Return the key of a binding on a pattern, or on the contents of a container. Return None for any other."""
+    binding = identity.name
+    if not isinstance(binding, Binding) or not identity.is_bulk:
+        return None
+    # The first name of an entry is its role.
+    elements = binding.elements[2:] if is_entry(binding) else binding.elements
+    match elements:
+        case (str(keywords), Name(parts), *_):
+            if WILDCARD in parts[0]:
+                return identity.account, WILDCARD
+            if keywords.endswith(("DATABASE", "SCHEMA")) or WILDCARD in "".join(parts):
+                return identity.account, parts[0]
+    return None
 
 
 def _selectors(identity: Identity, spec: ClaimSpec) -> Iterator[_Selector]:

@@ -72,6 +72,7 @@ from freehold_controllers.runtime.manager import (
 from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch, no_group
 from freehold_controllers.runtime.worker import Forget, KeyHooks, Reconcile, ReconcileOutcome
+from freehold_controllers.snowflake.affected_rules import find_woken
 from freehold_controllers.snowflake.custom.base import CustomReconciler
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
@@ -410,7 +411,8 @@ def _build_watches(
         if before is not None and (after is None or after.uid != before.uid):
             in_flight.forget(before.uid)
         movers = claim_index.holders_to_move(after) if after else ()
-        ours = ((key, Priority.RETRY) for key in movers if KINDS[key.kind].domain in domains)
+        woken = find_woken(claim_index, before, after).union(movers)
+        ours = ((key, Priority.RETRY) for key in woken if KINDS[key.kind].domain in domains)
         return (*tracker.keys_to_enqueue(before, after), *ours)
 
     def on_resource_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:

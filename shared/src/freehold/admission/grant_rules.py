@@ -24,23 +24,26 @@ from freehold.admission.owners import OwnerLookup
 from freehold.admission.permissions import access_denial, permissions_of
 from freehold.admission.subject import Policy
 from freehold.api.access import WILDCARD, Operation
+from freehold.api.reasons import Reason
 from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name, namespace_class_of
 from freehold.catalog.resolve import Provider, read_pause, resolve_provider
-from freehold.claims.model import Claim, ClaimSpec, GrantRecord, OwnerConsent
+from freehold.claims.model import BulkBinding, Claim, ClaimSpec, GrantRecord, OwnerConsent
 from freehold.claims.store import ClaimLister
+from freehold.kube.conditions import get_conditions
+from freehold.kube.errors import Forbidden
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector
 from freehold.snowflake.grants.expiration import declared_until
-from freehold.snowflake.grants.grant import Grantee
+from freehold.snowflake.grants.grant import OWNERSHIP, Grant, Grantee
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec, is_observe_only
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.instances import is_grantee, trace_rule
 from freehold.snowflake.planner.grants.listings import Objects, TypedName
-from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec, parse_rule
+from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec, parse_rule, selectors_on
 from freehold.snowflake.planner.grants.undeclared import MayName
 from freehold.snowflake.registry.markers import RegistryState
 from freehold.snowflake.registry.protection import reached_part
@@ -177,6 +180,7 @@ class ClusterRules:
         markers: Returns the markers in the registry of the account, or None if it has no registry.
         followers: Returns the cached claims for `list_followers`, given a `grantee_identity`.
         naming: Returns the cached claims on the grants to a grantee that name an object, given a `grantee_identity`.
+        bulk: Returns the cached bindings on many objects in a database, given the account and its name.
     """
 
     lister: ClaimLister
@@ -189,6 +193,7 @@ class ClusterRules:
     markers: Callable[[], Awaitable[RegistryState | None]] = _no_markers
     followers: Callable[[Identity, int, Collection[int]], Iterable[ClaimSpec]] = lambda *_: ()
     naming: Callable[[Identity, Name], Iterable[ClaimSpec]] = lambda *_: ()
+    bulk: Callable[[str, str], Iterable[BulkBinding]] = lambda *_: ()
 
     async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
         """Return the rules for these grantees, apart from those that are being planned.
@@ -221,6 +226,43 @@ class ClusterRules:
         """Return the cached rules for a grantee that name an object, such as those that grant it a certain role."""
         claims = self.naming(grantee_identity(self.account, grantee), name)
         return [rule_of(claim) for claim in claims if not claim.pointer]
+
+    def list_rules_in(self, database: str) -> list[GrantRule]:
+        """Return the applied rules of other resources that may select many objects in a database.
+
+        Their records have only the awaited schemas.
+        """
+        rules = []
+        for identity, holder, is_applied, awaited_schemas in self.bulk(self.account, database):
+            is_rule = KINDS[holder.kind].is_grant_rule and holder != self.resource.key
+            if is_rule and is_applied and isinstance(identity.name, Binding):
+                rules.append(GrantRule(identity.name, holder, GrantRecord(awaited_schemas=awaited_schemas)))
+        return rules
+
+    def list_future_owners(self, database: str) -> dict[Grant, bool]:
+        """Return the future ownership that is claimed on schemas. True means that a GrantOwnership has made it."""
+        owners = {}
+        for identity, _, is_applied, _ in self.bulk(self.account, database):
+            # Only ownership has no grantee.
+            if identity.grantee_hash or not isinstance(identity.name, Binding):
+                continue
+            selector, *_ = selectors_on(OWNERSHIP, bindings.parse_ownership(identity.name))
+            if selector.on_container and len(selector.parts) == _SCHEMA_DEPTH:
+                owners[Grant(OWNERSHIP, selector.type, selector.parts, future=True)] = is_applied
+        return owners
+
+    async def find_active(self, rule: GrantRule, objects: Objects) -> GrantRule | None:
+        """Return another resource's rule with its `refused`, or None if it is removed, paused or failing.
+
+        It is also None if the user of a plan may not read the resource. A change to it wakes the planning one.
+        """
+        with suppress(Forbidden):
+            holder = await self.get(KINDS[rule.holder.kind].resource.path, rule.holder.namespace, rule.holder.name)
+            if holder is None or _is_failing(holder) or await read_pause(holder, self.get):
+                return None
+            if with_resource(rule, holder).declared:
+                return rule.with_refused(await self.find_refused(rule, objects))
+        return None
 
     async def with_holder(self, rule: GrantRule) -> GrantRule:
         """Read the resource of a rule, and return the rule with its state: still declared, paused, the grant option."""
@@ -406,6 +448,14 @@ class ClusterRules:
             actions = list(consent.actions(request, login.provider.role))
         refusals = [await is_refused(action) for action in actions]
         return any(refusals)
+
+
+def _is_failing(resource: Object) -> bool:
+    """Return True if the last reconcile of a resource has failed, and not merely waited for its turn or next slice."""
+    return any(
+        condition.status == "False" and condition.reason not in (Reason.FUTURE_GRANTS_PENDING, Reason.IN_PROGRESS)
+        for condition in get_conditions(resource, "Synced")
+    )
 
 
 async def _is_refused_by_owner(owners: OwnerLookup, objects: Objects, touched: TouchedObject) -> bool:

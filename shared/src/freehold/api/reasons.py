@@ -29,6 +29,9 @@ class Reason(StrEnum):
     IN_PROGRESS = "InProgress"
     """Long work, such as a grant on thousands of objects, runs in slices. The message shows the progress. Remedy: Wait.
     """
+    FUTURE_GRANTS_PENDING = "FutureGrantsPending"
+    """A future grant on a schema waits until each RoleAccess with future grants on the database has made them on that
+    schema too. Remedy: Wait. If it lasts, check that those resources are reconciled."""
     PRIVILEGE_NOT_REVOKED = "PrivilegeNotRevoked"
     """A rule gives up a privilege that is not revoked yet. Remedy: Fix the cause in the message. If it names another
     rule, check why that one is not applied."""
@@ -83,7 +86,7 @@ class Reason(StrEnum):
     same future grant to the schemas named in the message."""
     GRANTED_AT_RESYNC = "GrantedAtResync"
     """A RoleAccess makes no future grant in a database or schema, so new objects there are granted at the next resync.
-    Remedy: None, or use a managed access schema if the message says so."""
+    Remedy: None, or the one in the message."""
     NO_MATCH = "NoMatch"
     """A name in `except` of a RoleAccess matches no object. Remedy: Correct its spelling and case, unless the object is
     created later."""

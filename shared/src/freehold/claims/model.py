@@ -24,7 +24,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, ClassVar, Literal, Self
+from typing import Any, ClassVar, Literal, NamedTuple, Self
 
 from pydantic import Field
 
@@ -617,7 +617,11 @@ class GrantRecord(OwningRecord):
     grant_option: bool | None = None
     """True if the rule also selects the grant option."""
     future_since: datetime | None = None
-    """The created_on time of the rule's future grant."""
+    """The created_on time of the rule's newest future grant."""
+    awaited_schemas: tuple[str, ...] | None = None
+    """Quoted names of the schemas in which the rule waits to make a future grant, until the rules with future grants
+    on their database have made theirs there.
+    """
     revoked: bool | None = None
     """True if the rule was removed and its grants were revoked. The claim stays only for dropped objects that can be
     restored.
@@ -912,6 +916,20 @@ class OwnerConsent(Model):
 _EMPTY_LIFECYCLE = ObjectRecord.model_construct()
 
 RECORD_FIELDS = ("object", "attachment", "grant", "script", "postgres", "pointer", "reservation")
+
+
+class BulkBinding(NamedTuple):
+    """The facts that an index keeps about the claim on a binding which applies to many objects.
+
+    Attributes:
+        is_applied: The claim has a proof, and its grants were not revoked.
+        awaited_schemas: As in `GrantRecord`.
+    """
+
+    identity: Identity
+    holder: Key
+    is_applied: bool
+    awaited_schemas: tuple[str, ...] | None
 
 
 class ClaimSpec(Model):

@@ -288,17 +288,18 @@ class _FutureGrant(NamedTuple):
 def _with_future_grant_notes(entries: Sequence[PlanEntry]) -> Iterator[PlanEntry]:
     """Note the future grants on schemas that compete with those which another resource makes on their database.
 
-    Snowflake ignores the future grants of a database in a schema that has its own for the same type of objects.
+    Snowflake ignores the future grants of a database in a schema that has its own for the same type of objects. A
+    RoleAccess makes them on the schema too, and needs no note.
     """
-    granted_on_database_by = defaultdict[_FutureGrant, set[Key]](set)
+    granted_by = defaultdict[_FutureGrant, set[Key]](set)
     for entry in entries:
-        for grant in _future_grants(entry, name_parts=1):
-            granted_on_database_by[grant].add(entry.resource)
+        for grant in _future_grants(entry, name_parts=1) | _future_grants(entry, name_parts=2):
+            granted_by[grant].add(entry.resource)
     for entry in entries:
         schemas = set[str]()
         for grant in _future_grants(entry, name_parts=2):
             on_database = _FutureGrant(grant.object_type, grant.container[:1])
-            if granted_on_database_by[on_database] - {entry.resource}:
+            if granted_by[on_database] - granted_by[grant]:
                 schemas.add(qualified(grant.container))
         if schemas:
             note = (

@@ -27,6 +27,7 @@ from freehold_cli.dry_run.reconciler import MAX_WAITS, DryRun, Outcome, time_to_
 from freehold_cli.plan.cluster import PlanApi
 from freehold_controllers.common.claim_moves import PointerFollower
 from freehold_controllers.common.dependencies import holder_key
+from freehold_controllers.snowflake.affected_rules import find_woken
 
 MAX_CONCURRENT_RESOURCES = 32
 """A resource mostly sends one query at a time. This many are enough to use the default rate limit."""
@@ -88,6 +89,8 @@ class Scheduler:
         self._finished: set[Key] = set()
         # A resource is woken by a change of a claim or resource that it depends on, as by a watch event.
         self._woken: set[Key] = set()
+        # These are reconciled even if they have succeeded, or the plan does not change them.
+        self._affected: set[Key] = set()
         self._wakes = Counter[Key]()
         self._retries = Counter[Key]()
         self._progress_at_last_attempt: dict[Key, _Progress] = {}
@@ -144,6 +147,8 @@ class Scheduler:
             self._wakes.update(self._woken)
             self._retry_blocked(key for key in self._woken if self._wakes[key] <= _MAX_WAKES)
             self._woken.clear()
+            self._queue |= self._affected
+            self._affected.clear()
             if not self._queue:
                 self._retry_after_progress()
 
@@ -205,6 +210,7 @@ class Scheduler:
         """Handle a write to the copy of the cluster as a watch event: update the caches, and wake the dependents."""
         self._update_caches(before, after)
         self._woken.update(key for key, _priority in self._run.deps.tracker.keys_to_enqueue(before, after))
+        self._affected |= find_woken(self._run.deps.claim_index, before, after)
 
     def _retry_after_progress(self) -> None:
         """Enqueue the blocked resources for which something has happened since their last attempt."""

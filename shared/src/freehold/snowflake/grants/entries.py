@@ -129,6 +129,7 @@ class Selector:
         literal: The number of leading `parts` in which `*` is no wildcard.
         on_container: `parts` name a container, and only its future or inherited grant is selected.
         only_later: Selects only the objects that were created after the future grant on their container.
+        with_schemas: With `on_container` on a database, also selects the same future grant on each of its schemas.
     """
 
     privileges: tuple[str, ...]
@@ -142,6 +143,7 @@ class Selector:
     literal: int = 0
     on_container: bool = False
     only_later: bool = False
+    with_schemas: bool = False
 
     @cached_property
     def prefix(self) -> Parts:
@@ -262,7 +264,8 @@ class Selector:
         if not self.has_class_of(grant) or (grant.future and grant.type != self.type):
             return False
         if not self.is_pattern:
-            applies = (grant.parts, grant.arguments, grant.future) == (self.parts, self.arguments, self.on_container)
+            parts = grant.parts[:1] if self.with_schemas else grant.parts
+            applies = (parts, grant.arguments, grant.future) == (self.parts, self.arguments, self.on_container)
         else:
             applies = self.matches(grant.parts) and (not grant.future or len(grant.parts) in self.future_depths)
         return applies and not self.leaves_out(grant.parts)
@@ -321,7 +324,8 @@ class Entry:
             return ()
         if self.future_ownership:
             # The objects that it has reached are not selected, because their ownership cannot be revoked.
-            return (Selector(self.privileges, self.type, self.parts, literal=len(self.parts), on_container=True),)
+            owned = Selector(self.privileges, self.type, self.parts, literal=len(self.parts), on_container=True)
+            return (replace(owned, with_schemas=owned.reaches_schemas),)
         privileges = LEVELS[self.type][self.level] if self.level else self.privileges
         own = Selector(privileges, self.type, self.parts, self.excluded, self.arguments)
         if not (self.level and self.type == "SCHEMA"):

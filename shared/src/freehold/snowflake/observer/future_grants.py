@@ -1,53 +1,126 @@
-"""The future grants that a pattern implies and that are not made. Its new objects are granted at the next resync."""
+"""The missing future grants that are not made, or not yet. New objects are then granted at the next resync."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
+from typing import Protocol
 
 from freehold.base.concurrency import run_concurrently
-from freehold.snowflake.grants.entries import Parts
-from freehold.snowflake.grants.grant import Grant, Grantee, parse_future_row, show_future_grants_in
+from freehold.base.identity import Binding, is_entry
+from freehold.snowflake.grants.entries import Parts, Selector
+from freehold.snowflake.grants.grant import Grant, Grantee, parse_future_row, parse_grantee, show_future_grants_in
 from freehold.snowflake.observer.grant_listings import GrantReader
 from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.planner.grants.listings import Account
-from freehold.snowflake.planner.grants.reports import FutureGrantLimits, shut_out
+from freehold.snowflake.planner.grants.futures import UNKNOWN_GRANTEE, FutureGrants, is_on_schema, ownership_in_schemas
+from freehold.snowflake.planner.grants.listings import Account, GrantTo, Objects
+from freehold.snowflake.planner.grants.reports import FutureGrantLimits
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.sql.securables import SECURABLES
 
+_Listed = dict[tuple[str, Parts], set[GrantTo]]
+
+
+class OtherRules(Protocol):
+    """The rules of other resources that may have future grants in a database. They come from a cache."""
+
+    def list_rules_in(self, database: str) -> list[GrantRule]:
+        """Return the applied rules on many objects in a database."""
+
+    def list_future_owners(self, database: str) -> Mapping[Grant, bool]:
+        """Return the `FutureGrants.owners` in a database."""
+
+    async def find_active(self, rule: GrantRule, objects: Objects) -> GrantRule | None:
+        """Return a rule with its `refused`, or None if its resource cannot be relied on to make a further grant."""
+
 
 async def find_limits(
-    reader: GrantReader, rules: Sequence[GrantRule], account: Account, failed: Collection[Grant] | None
+    reader: GrantReader,
+    rules: Sequence[GrantRule],
+    account: Account,
+    failed: Collection[Grant] | None,
+    cluster: OtherRules,
 ) -> FutureGrantLimits:
     """Return the limits on the missing future grants. `failed` is as `forbidden` of `GrantPlanner.plan`."""
-    missing, held = set[Grant](), set[Grant]()
-    for rule in (each for each in rules if each.declared):
-        listed = account.grants_of(rule.grantee)
-        for grant in (e for each in rule.permitted_selectors for e in each.future_grants(account.objects.inventory)):
-            (held if listed.find(grant) else missing).add(grant)
+    own = [rule for rule in rules if any(_has_future_grants(selector) for selector in rule.selectors)]
+    if not own:
+        return FutureGrantLimits()
+    declared = [rule for rule in own if rule.declared]
+    listed = account.grants_of(own[0].grantee)
+    implied = {grant for grant in _implied_grants(declared, account) if not listed.find(grant)}
     # A removed rule must not send a REVOKE for a future grant that it cannot have made.
     unconfirmed = (selector for rule in rules if rule.may_have_unlisted_grants for selector in rule.selectors)
     possible = (grant for selector in unconfirmed for grant in selector.future_grants(account.objects.inventory))
-    unsupported = frozenset(await reader.find_unsupported((*missing, *possible)))
-    missing -= unsupported
-    if not missing:
-        return FutureGrantLimits(unsupported=unsupported)
+    unsupported = frozenset(await reader.find_unsupported((*implied, *possible)))
+    implied -= unsupported
     forbidden = set[Grant]()
+    named = set[Grant]()
+    # An observe-only resource sends nothing, so it has nothing to wait for.
+    is_sending = failed is not None
     if failed is not None:
-        forbidden = missing.intersection(failed) | await _find_forbidden(reader, account, missing.difference(failed))
-    allowed = missing - forbidden
-    listed = account.grants_of(rules[0].grantee)
-    on_databases = {each for each in (*held, *allowed, *listed.rows) if each.future and not each.parts[1:]}
-    disabling = await _find_shut_out(reader.observer, allowed)
-    return FutureGrantLimits(frozenset(forbidden), frozenset(disabling), frozenset(on_databases), unsupported)
+        forbidden = implied.intersection(failed) | await _find_forbidden(reader, account, implied.difference(failed))
+        named = {grant for grant in _named_grants(declared, account, cluster) if not listed.find(grant)}
+    missing = (implied - forbidden) | named
+    state = await _with_listings(FutureGrants(own[0].grantee, account, declared, missing), reader.observer)
+    if is_sending:
+        state = await _with_other_rules(state, own, cluster)
+    futures, shut_out = state.order()
+    on_databases = {grant for grant in (*missing, *listed.rows) if grant.future and not grant.parts[1:]}
+    return FutureGrantLimits(
+        frozenset(forbidden), frozenset(shut_out & implied), frozenset(on_databases), unsupported, futures
+    )
 
 
-async def _find_shut_out(observer: Observer, futures: Collection[Grant]) -> set[Grant]:
-    """Return the `shut_out` of some missing future grants."""
-    existing = await _read_existing(observer, (each.parts[:1] for each in futures if each.parts[1:]))
-    existing |= await _read_existing(observer, (each.parts for each in shut_out(futures, existing)))
-    return shut_out(futures, existing)
+def _implied_grants(rules: Iterable[GrantRule], account: Account) -> Iterable[Grant]:
+    """Return the future grants that the patterns of the rules imply."""
+    selectors = (selector for rule in rules for selector in rule.permitted_selectors)
+    return (grant for selector in selectors for grant in selector.future_grants(account.objects.inventory))
+
+
+def _has_future_grants(selector: Selector) -> bool:
+    return bool(selector.future_depths) or selector.on_container
+
+
+def _named_grants(rules: Sequence[GrantRule], account: Account, cluster: OtherRules) -> Iterator[Grant]:
+    """Yield the future grants that the rules name, and a database's future ownership for each of its schemas.
+
+    They are left out where no other rule has future grants, because they then depend on nothing and need no query.
+    """
+    for rule in rules:
+        for selector in rule.selectors:
+            if not selector.on_container or not selector.parts:
+                continue
+            others = (other for other in (*rules, *cluster.list_rules_in(selector.parts[0])) if other is not rule)
+            if any(is_entry(other.binding) or selector.with_schemas for other in others):
+                yield Grant(selector.privileges[0], selector.type, selector.parts, future=True)
+                yield from ownership_in_schemas(rule, account)
+
+
+async def _with_listings(state: FutureGrants, observer: Observer) -> FutureGrants:
+    """Add the existing future grants. A schema is read only if its database has some on the type, or is about to."""
+    on_schemas = [grant for grant in state.missing if is_on_schema(grant)]
+    listed = await _read_existing(observer, (grant.parts[:1] for grant in on_schemas))
+    on_databases = listed.keys() | {(grant.type, grant.parts) for grant in state.missing}
+    contested = (grant.parts for grant in on_schemas if (grant.type, grant.parts[:1]) in on_databases)
+    return replace(state, listed=listed | await _read_existing(observer, contested))
+
+
+async def _with_other_rules(state: FutureGrants, rules: Sequence[GrantRule], cluster: OtherRules) -> FutureGrants:
+    """Add the rules of other resources in the databases that have future grants, or in which `rules` have ownership."""
+    databases = {container[0] for _, container in state.listed}
+    databases.update(grant.parts[0] for grant in state.missing if len(grant.parts) == 1)
+    databases.update(selector.parts[0] for rule in rules for selector in rule.selectors if selector.with_schemas)
+    others: dict[Binding, GrantRule] = {}
+    owners: dict[Grant, bool] = {}
+    for database in sorted(databases):
+        others.update((rule.binding, rule) for rule in cluster.list_rules_in(database))
+        owners.update(cluster.list_future_owners(database))
+    state = replace(state, others=list(others.values()), owners=owners)
+    active = [await cluster.find_active(rule, state.account.objects) for rule in state.find_relevant_rules()]
+    return replace(state, active=[rule for rule in active if rule])
 
 
 async def _find_forbidden(reader: GrantReader, account: Account, futures: Collection[Grant]) -> set[Grant]:
@@ -66,15 +139,19 @@ async def _find_forbidden(reader: GrantReader, account: Account, futures: Collec
     return {each for each in futures if containers.isdisjoint((each.parts, each.parts[:1]))}
 
 
-async def _read_existing(observer: Observer, containers: Iterable[Parts]) -> set[tuple[str, Parts]]:
-    """Return the object type and the container of the future grants of all roles in some containers."""
+async def _read_existing(observer: Observer, containers: Iterable[Parts]) -> _Listed:
+    """Return the future grants of all roles in some containers, by object type and container."""
+    listed = defaultdict[tuple[str, Parts], set[GrantTo]](set)
 
-    async def read(container: Parts) -> set[tuple[str, Parts]]:
-        rows = await observer.list_if_visible(show_future_grants_in(container), math.inf)
-        parsed = [parse_future_row(row) for row in rows]
-        # A row that is not recognized may be a future grant on the database of any type.
-        types = SECURABLES if None in parsed and not container[1:] else [each.type for each in parsed if each]
-        return {(each, container) for each in types}
+    async def read(container: Parts) -> None:
+        for row in await observer.list_if_visible(show_future_grants_in(container), math.inf):
+            if grant := parse_future_row(row):
+                grantee = parse_grantee(container[0], row) or UNKNOWN_GRANTEE
+                listed[grant.type, container].add((grantee, grant._replace(parts=container)))
+            elif not container[1:]:
+                # A row that is not recognized may be a future grant on the database of any type.
+                for object_type in SECURABLES:
+                    listed[object_type, container].add((UNKNOWN_GRANTEE, Grant("", object_type, container, True)))
 
-    found = await run_concurrently([partial(read, each) for each in sorted(set(containers))])
-    return set[tuple[str, Parts]]().union(*found)
+    await run_concurrently([partial(read, container) for container in sorted(set(containers))])
+    return dict(listed)

@@ -146,7 +146,7 @@ class GrantReader:
             SnowflakeError: A query has failed for another reason than a missing object or grantee.
         """
         exact = _exact_targets(selectors, inventory)
-        needs_listing = whole or any(each.is_pattern or _is_inherited(each) for each in selectors)
+        needs_listing = whole or any(each.is_pattern or each.with_schemas or _is_inherited(each) for each in selectors)
         # One query lists all members of a role, and SYSADMIN's listing can take minutes.
         objects = [each for each in exact if not (each.is_membership or each.provided_role)]
         is_cheaper = bool(objects) and self.shared.demand.is_high(

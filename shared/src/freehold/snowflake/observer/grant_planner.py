@@ -14,7 +14,7 @@ from freehold.base.identity import Binding, Name
 from freehold.claims.model import ClonePeriod, Proof
 from freehold.snowflake.grants.entries import Parts, Selector
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, ROLE_TYPES, Grant, Grantee
-from freehold.snowflake.observer.future_grants import find_limits
+from freehold.snowflake.observer.future_grants import OtherRules, find_limits
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, find_classes, read_grantable
 from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.planner.grants import instances, lockouts, reports
@@ -37,7 +37,7 @@ class Listings:
     grants: GrantListings = field(default_factory=GrantListings)
 
 
-class Cluster(Protocol):
+class Cluster(OtherRules, Protocol):
     """The claims, resources and permissions that concern the rules of one resource."""
 
     async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
@@ -117,8 +117,8 @@ class GrantPlanner:
         rules = [each.with_refused(await cluster.find_refused(each, account.objects)) for each in rules]
         removed = [rule for rule in rules if not rule.declared]
         rules = [await _with_lockout_of_others(rule, removed, account, cluster) for rule in rules]
-        limits = await find_limits(self.reader, rules, account, forbidden)
-        account = replace(account, skipped_futures=limits.skipped)
+        limits = await find_limits(self.reader, rules, account, forbidden, cluster)
+        account = replace(account, skipped_futures=limits.skipped, futures=limits.futures)
         decisions = decide(rules, (), account, proof)
         existing = (each.selection.grants for each, rule in zip(decisions, rules, strict=True) if not rule.is_applied)
         if clones := self.find_clones({grant.parts for each in existing for _, grant in each}):

@@ -15,7 +15,6 @@ from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.grants.entries import Entry, Inventory, Parts, expand
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.kinds.grants.role_access import MAX_ENTRIES, RoleAccessSpec, entries_of
-from freehold.snowflake.planner.grants.reports import shut_out
 from freehold_cli.account.inventory import Objects
 from freehold_cli.importing.access.folding import fold
 from freehold_cli.importing.access.resources import role_resources
@@ -85,7 +84,12 @@ def test_folded_spec_means_exactly_the_grants(entries: list[Entry], chance: rand
     assert written == set(folded.entries)
 
     meant = grants_of(written, INVENTORY)
-    assert (meant - shut_out(meant - grants, existing)) | set(folded.remaining) == grants
+    # A future grant on a database stands in for those on the schemas that have none.
+    on_schemas_without = {
+        grant for grant in meant - grants if grant.future and (grant.type, grant.parts) not in existing
+    }
+    covered = {grant for grant in on_schemas_without if (grant.type, grant.parts[:1]) in existing}
+    assert (meant - covered) | set(folded.remaining) == grants
     assert meant.isdisjoint(folded.remaining)
     for later in (each for each in grants_of(written, LATER) if "LATER" in each.parts and not each.future):
         schema = later.parts[:2]

@@ -6,10 +6,17 @@ thorough form of a reconcile's reads.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from freehold.api.reasons import Reason
+from freehold.base.identifiers import qualified
 from freehold.base.text import format_names
 from freehold.catalog import reservations
+from freehold.snowflake.grants.grant import OWNERSHIP
 from freehold.snowflake.observer.grants import overriding_schemas
+from freehold.snowflake.planner.grants.decision import Decision
+from freehold.snowflake.planner.grants.futures import on_database
+from freehold.snowflake.sql import bindings
 from freehold_controllers.common.status import reconcile_request
 from freehold_controllers.snowflake.managed.base.handler import ReconcileContext
 from freehold_controllers.snowflake.managed.base.prepare import PreparedResource
@@ -18,11 +25,14 @@ _MAX_AGE_SECONDS = 60.0
 """Time for which the future grants of a database share the listings of its schemas. They only set a notice."""
 
 
-async def report_overriding_schemas(ctx: ReconcileContext, prepared: PreparedResource) -> None:
+async def report_overriding_schemas(
+    ctx: ReconcileContext, prepared: PreparedResource, decisions: Iterable[Decision] = ()
+) -> None:
     """Set or clear the notice that names the schemas which override a future grant on their database.
 
     Snowflake ignores a grant ON FUTURE TABLES IN DATABASE in each schema that has future grants on tables of its own.
-    Finding them needs listings of the schemas, so only a deep observation updates the notice.
+    Finding them needs listings of the schemas, so only a deep observation updates the notice. A schema is
+    left out if the `decisions` have the same grant on it.
     """
     if not ctx.observed_deep or prepared.observe_only:
         return
@@ -33,8 +43,13 @@ async def report_overriding_schemas(ctx: ReconcileContext, prepared: PreparedRes
     reserved = reservations.declared_by(managed.kind, managed.spec, prepared.resolved.identities or ())
     names = [prepared.resolved.names[0], *(reservation.name for reservation in reserved)]
     schemas: set[str] = set()
+    grants = [grant for decision in decisions for grant in decision.desired if grant.privilege == OWNERSHIP]
     for name in names:
-        schemas.update(await overriding_schemas(prepared.client_for(name), ctx.not_before, max_age))
+        overriding = await overriding_schemas(prepared.client_for(name), ctx.not_before, max_age)
+        repeated = {
+            qualified(grant.parts) for grant in grants if bindings.ownership(on_database(grant).securable) == name
+        }
+        schemas.update(set(overriding) - repeated)
     message = ""
     if schemas:
         message = (

@@ -28,6 +28,7 @@ from freehold.claims.model import Claim
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.entries import Parts, parse_entry
+from freehold.snowflake.grants.grant import OWNERSHIP
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.grant_listings import HIDDEN_GRANTEE, GrantReader, ReadUnfinished
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
@@ -38,6 +39,7 @@ from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.state import InSync
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
 from freehold_controllers.common.status import reconcile_request
+from freehold_controllers.snowflake.affected_rules import is_awaited
 from freehold_controllers.snowflake.managed.base import consent
 from freehold_controllers.snowflake.managed.base.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.base.context import (
@@ -129,7 +131,8 @@ async def _read_fingerprint(reads: ScopeReads, key: Key, identities: Sequence[Id
     deps = reads.deps
     resource = deps.reflectors[key.kind].store.get((key.namespace, key.name))
     bindings = [identity.name for identity in identities if isinstance(identity.name, Binding)]
-    if resource is None or not bindings:
+    # The event that has woken the resource for a waiting rule may have been lost in a restart.
+    if resource is None or not bindings or is_awaited(deps.claim_index, identities):
         return None
     rules = [GrantRule(binding, key, grant_option=resource.spec.get("withGrantOption")) for binding in bindings]
     target = reads.kind.target_for(bindings[0])
@@ -285,6 +288,7 @@ class ResourceRules:
             partial(deps.registry.find_markers, account),
             deps.current_claims.followers,
             deps.current_claims.naming,
+            deps.claim_index.bulk_bindings_in,
         )
         return RuleSet(deps, managed, self.rules, cluster, self.ctx.not_before)
 
@@ -333,6 +337,8 @@ class ResourceRules:
         for decision in decisions:
             if blocked := reports.check_removed(decision):
                 yield blocked
+        if blocked := reports.check_awaited(decisions):
+            yield blocked
 
     def _report_adopted(self, rule_set: RuleSet) -> None:
         """Record one Event that counts the existing grants which new rules have adopted."""
@@ -375,6 +381,8 @@ class ResourceRules:
         if ended := {step for step in revoked if step.grant.is_membership}:
             writer.record_event(Reason.REVOKED, f"revoked {reports.format_steps(ended)}, because until has passed")
             revoked -= ended
+        # The future ownership that it leaves to the owner of a schema needs no Event.
+        revoked = {step for step in revoked if step.grant.privilege != OWNERSHIP}
         if revoked:
             message = f"revoked {pluralize(len(revoked), 'grant')} on renamed or moved objects that no longer match"
             may_name = await rule_set.cluster.name_filter()
@@ -407,7 +415,7 @@ class ResourceRules:
         may_name = await rule_set.cluster.name_filter()
         writer.report_notice(Reason.RENAMED_EXTERNALLY, reports.renamed_note(decisions, may_name))
         self.ctx.observed_deep = self.ctx.depth == "deep"
-        await report_overriding_schemas(self.ctx, self.prepared)
+        await report_overriding_schemas(self.ctx, self.prepared, decisions)
 
     def _conclude(self, plan: GrantPlan | None, problems: Sequence[Blocked]) -> Outcome:
         """Report the skipped privileges. Then raise the first problem, or return the outcome if there is none."""

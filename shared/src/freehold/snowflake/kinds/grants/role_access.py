@@ -165,7 +165,9 @@ class OwnedFutureObjects(Model):
     model_config = ConfigDict(json_schema_extra=with_cel_rules(exactly_one("inDatabase", "inSchema")))
 
     in_database: Annotated[Name, Names("DATABASE", "grantOn")] | None = None
-    """Name of the database. Case-sensitive. It has no effect in a schema with future grants on the same type."""
+    """Name of the database. Case-sensitive. It has no effect in a managed access schema, or in a schema with
+    future grants on the same type that no resource declares.
+    """
     in_schema: Annotated[_Dotted, Names("SCHEMA", "grantOn", split_exact)] | None = None
     """Name of the schema, as DATABASE.SCHEMA. Case-sensitive. Alternative to inDatabase."""
     types: list[_OwnedType] = Field(min_length=1, max_length=50)

@@ -27,6 +27,10 @@ the granted role or object, and the spec does not have `adoptionPolicy: fail-if-
 *conflict*, and the whole rule is not applied. A grant needs no adoption if a rule with a proof selects it, or if it
 came with a clone of the namespace.
 
+**A future grant on a schema** (`futures.py`) disables those on its database there, for all roles. So it waits until
+each RoleAccess with future grants on the database has repeated them on the schema. If one of them would not be
+repeated, a pattern makes none. A repeated ownership is given up if another role is declared as the schema's owner.
+
 **A lock-out is kept** (`lockouts.py`). A *membership* is the grant of a role of any type. If it was observed and is
 missing while its role and member are the same objects, it is only reported, unless the resource has `driftPolicy:
 correct` or `missingPolicy: Recreate`. A rule takes this observation over from any other rule for the same membership.
@@ -63,6 +67,7 @@ from enum import Enum
 from functools import cached_property
 from typing import NamedTuple
 
+from freehold.base.identifiers import qualified
 from freehold.base.identity import Name
 from freehold.claims.model import GrantRecord, Proof
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
@@ -130,6 +135,7 @@ class Decision:
         restored: The missing grants that were revoked outside Freehold, and that the steps make again.
         revoked_by_hand: The privileges among them whose object and grantee were not replaced.
         drifted: Missing grants that the management policies forbid restoring.
+        awaited_futures: The future grants on schemas that wait for the rules on their database.
         lockout: The membership that was revoked outside Freehold and is not granted again, if there is one.
         lengthened: The memberships that were made to last longer outside Freehold.
         overruled: The other rules that have observed the membership which the steps end, and do not keep it.
@@ -150,6 +156,7 @@ class Decision:
     restored: set[Grant] = field(default_factory=set)
     revoked_by_hand: set[Grant] = field(default_factory=set)
     drifted: set[Grant] = field(default_factory=set)
+    awaited_futures: set[Grant] = field(default_factory=set)
     lockout: Grant | None = None
     lengthened: set[GrantTo] = field(default_factory=set)
     overruled: set[GrantRule] = field(default_factory=set)
@@ -290,6 +297,7 @@ def _decide_grants(selection: Selection, proven: _ProvenRules, account: Account,
         # The option is new in the spec, so a grant without it is no drift.
         decision.record = decision.record.model_copy(update={"grant_option": True, "applied": None})
     if decision.absent:
+        _record_awaited_schemas(decision)
         return decision
     decision.record = temporary.with_spec_time(decision.record, rule)
     if temporary.may_have_just_expired(rule, account):
@@ -446,7 +454,7 @@ def _add_missing_grants(decision: Decision, account: Account) -> None:
     rule = decision.rule
     objects = account.objects
     listed = account.grants_of(rule.grantee)
-    desired = desired_grants(rule, objects)
+    desired = desired_grants(rule, objects) | _repeated_ownership(decision.selection, account)
     action = Action.GRANT_WITH_OPTION if rule.grant_option else Action.GRANT
     for grant, selector in desired.items():
         if grant_precedes_clone(rule, selector, grant, objects):
@@ -458,21 +466,56 @@ def _add_missing_grants(decision: Decision, account: Account) -> None:
         if selector.is_pattern and grant in account.skipped_futures:
             continue
         created_on = objects.created_on(*object_of(selector, grant)) if grant.parts else None
-        if _was_once_in_effect(decision.record, selector, created_on):
-            if not rule.restores:
-                decision.drifted.add(grant)
-                continue
-            decision.restored.add(grant)
-        decision.steps.add(Step(action, rule.grantee, grant, created_on, rule.until))
+        _add_missing_grant(decision, Step(action, rule.grantee, grant, created_on, rule.until), selector, account)
     decision.revoked_by_hand = lockouts.find_revoked_privileges(decision.selection, decision.restored, desired, account)
     decision.desired = desired.keys()
-    if not decision.steps:
+    _record_awaited_schemas(decision)
+    if not decision.steps and not decision.awaited_futures:
         decision.record = _record_in_effect(decision.record, desired, objects)
 
 
 def _is_in_effect(row: GrantRow, rule: GrantRule) -> bool:
     """Return True if an existing grant has the grant option that a rule needs, and lasts long enough."""
     return (row.grant_option or not rule.grant_option) and not is_later(rule.until, row.expires_on)
+
+
+def _repeated_ownership(selection: Selection, account: Account) -> dict[Grant, Selector]:
+    """Return the future ownership that a rule on a database has on its schemas, or must now make there."""
+    selectors = [selector for selector in selection.rule.selectors if selector.with_schemas]
+    if not selectors:
+        return {}
+    held = (grant for _, grant in selection.grants.keys() - selection.departed)
+    grants = account.futures.repeated.union(held)
+    return {grant: selector for selector in selectors for grant in grants if selector.may_select(grant)}
+
+
+def _add_missing_grant(decision: Decision, step: Step, selector: Selector, account: Account) -> None:
+    """Add the GRANT for one missing grant, unless it is drift that is only reported, or it waits for other rules.
+
+    A future grant on a schema is no drift if it is missing because of those on the database.
+    """
+    grant = step.grant
+    is_awaited = grant in account.futures.awaited
+    was_awaited = grant.future and qualified(grant.parts) in (decision.record.awaited_schemas or ())
+    is_new = grant in account.futures.repeated or was_awaited or (is_awaited and selector.is_pattern)
+    is_drift = not is_new and _was_once_in_effect(decision.record, selector, step.created_on)
+    if is_drift and not decision.rule.restores:
+        decision.drifted.add(grant)
+    elif is_awaited:
+        decision.awaited_futures.add(grant)
+    else:
+        decision.steps.add(step)
+        if is_drift:
+            decision.restored.add(grant)
+
+
+def _record_awaited_schemas(decision: Decision) -> None:
+    """Record the schemas in which a rule waits to make a future grant. A schema stays until the grant is made."""
+    earlier = decision.record.awaited_schemas or ()
+    about_to_grant = {qualified(step.grant.parts) for step in decision.steps if step.grant.future}
+    schemas = {qualified(grant.parts) for grant in decision.awaited_futures} | about_to_grant.intersection(earlier)
+    if schemas != set(earlier):
+        decision.record = decision.record.model_copy(update={"awaited_schemas": tuple(sorted(schemas)) or None})
 
 
 def _was_once_in_effect(record: GrantRecord, selector: Selector, created_on: datetime | None) -> bool:
@@ -795,9 +838,7 @@ def _record_with_creation_times(decision: Decision, account: Account) -> GrantRe
         # The removal reports these after its last REVOKE, because they may only be hidden from the role.
         recorded.update(missing for missing in selection.trace.missing if instances.is_exact(rule, missing))
     future_grant_times = (
-        _row_of(grant_to, account).created_on
-        for grant_to, selector in selection.grants.items()
-        if selector.on_container
+        _row_of((grantee, grant), account).created_on for grantee, grant in selection.grants if grant.future
     )
     future_since = latest(future_grant_times) or rule.record.future_since
     created_on = instances.format_record(rule, recorded)

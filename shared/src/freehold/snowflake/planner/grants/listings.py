@@ -248,6 +248,22 @@ class GranteeGrants:
         return dict(index)
 
 
+class SchemaFutures(NamedTuple):
+    """The future grants on schemas that depend on those on their database, for one role. See `futures.py`.
+
+    Attributes:
+        repeated: The missing ones that the role has on the database, and must now get on the schema.
+        awaited: The missing ones that wait for other roles to get theirs.
+        ceded: The future ownership that a rule on the database gives up, because the schema gets its own owner.
+        of_others: The future ownership that a GrantOwnership manages.
+    """
+
+    repeated: frozenset[Grant] = frozenset()
+    awaited: frozenset[Grant] = frozenset()
+    ceded: frozenset[Grant] = frozenset()
+    of_others: frozenset[Grant] = frozenset()
+
+
 @dataclass(frozen=True)
 class Account:
     """The part of an account that some rules concern.
@@ -270,6 +286,7 @@ class Account:
     logins: frozenset[tuple[str, str]] = frozenset()
     clones: Mapping[Parts, ClonePeriod] = field(default_factory=dict)
     maybe_restorable: frozenset[Instance] = frozenset()
+    futures: SchemaFutures = field(default_factory=SchemaFutures)
     now: datetime = field(default=datetime.min.replace(tzinfo=UTC))
     sees_all_roles: bool = False
 

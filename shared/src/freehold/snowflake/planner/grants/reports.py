@@ -9,7 +9,7 @@ revoke. It records the creation times of its objects, and its *trace* says under
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from freehold.api.access import WILDCARD
 from freehold.api.annotations import ABANDON
@@ -29,7 +29,15 @@ from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.grants.absence import find_absent
 from freehold.snowflake.planner.grants.decision import Decision, Step
 from freehold.snowflake.planner.grants.instances import Recorded, Trace, exact_names, is_exact
-from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, Objects, TypedName, timestamp_of
+from freehold.snowflake.planner.grants.listings import (
+    Account,
+    GranteeGrants,
+    GrantTo,
+    Objects,
+    SchemaFutures,
+    TypedName,
+    timestamp_of,
+)
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.temporary import find_row
 from freehold.snowflake.planner.grants.undeclared import MayName
@@ -56,6 +64,7 @@ class FutureGrantLimits:
     shut_out: frozenset[Grant] = frozenset()
     on_databases: frozenset[Grant] = frozenset()
     unsupported: frozenset[Grant] = frozenset()
+    futures: SchemaFutures = field(default_factory=SchemaFutures)
 
     @property
     def skipped(self) -> frozenset[Grant]:
@@ -74,7 +83,9 @@ class FutureGrantLimits:
         if containers := self._format_uncovered_containers(self.shut_out):
             notes.append(
                 f"{'No' if notes else 'no'} future grant is made in {containers}, because it would disable the "
-                "database's future grants there for all roles. New objects there are granted at the next resync."
+                "database's future grants there for all roles. New objects there are granted at the next resync. To "
+                "grant them at once, declare each future grant on the database in a RoleAccess that is Ready, not "
+                "paused and allowed to grant in the schema, or make the same future grants on the schema."
             )
         return " ".join(notes)
 
@@ -88,21 +99,17 @@ class FutureGrantLimits:
         return format_names([qualified(container) for container in sorted(containers)])
 
 
-def shut_out(missing: Iterable[Grant], existing: Collection[tuple[str, Parts]]) -> set[Grant]:
-    """Return the missing future grants on schemas that would disable the future grants on their database.
-
-    The first future grant on a schema disables those on the database for that type, whichever role has them
-    ("Considerations" for future grants in the Snowflake documentation). `existing` has the type and the container of
-    the future grants of all roles.
-    """
-    futures = [grant for grant in missing if grant.future]
-    on_databases = {(future.type, future.parts) for future in futures if len(future.parts) == 1}.union(existing)
-    disabling = set[Grant]()
-    for future in futures:
-        is_first_on_schema = len(future.parts) > 1 and (future.type, future.parts) not in existing
-        if is_first_on_schema and (future.type, future.parts[:1]) in on_databases:
-            disabling.add(future)
-    return disabling
+def check_awaited(decisions: Iterable[Decision]) -> Blocked | None:
+    """Report the future grants on schemas that wait for the rules on their database. Those may be another tenant's."""
+    schemas = {qualified(future.parts) for decision in decisions for future in decision.awaited_futures}
+    if not schemas:
+        return None
+    return Blocked.waiting(
+        Reason.FUTURE_GRANTS_PENDING,
+        f"the future grants in {format_names(sorted(schemas))} wait until each RoleAccess with future grants on the "
+        "database has made them there too, so that its role keeps its access.",
+        retry=Retry.BACKOFF,
+    )
 
 
 def check_spelling(stale: Iterable[Claim], declared: Iterable[Identity]) -> Blocked | None:

@@ -965,7 +965,7 @@ async def test_removal_ignores_an_unrelated_terminating_future_grant(rig: Access
         (GRANT, {**future_grant(), "accountRole": "OTHER"}, True),
         (GRANT, future_grant(plural="STREAMS"), False),
         (GRANT, {**future_grant(), "managementPolicies": {"observeOnly": True}}, False),
-        ("RoleAccess", {"roleName": "OTHER", **tables("D*.*.*")}, True),
+        ("RoleAccess", {"roleName": "OTHER", **tables("D*.*.*")}, False),
         ("RoleAccess", {"roleName": "OTHER", **EXCEPT_P}, False),
     ],
 )

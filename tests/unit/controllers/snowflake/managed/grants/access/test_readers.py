@@ -1,0 +1,300 @@
+"""Readers of a database and of its schemas keep their access, and new objects wake their rules. No resync runs."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterable
+from copy import deepcopy
+from typing import Any
+
+import pytest
+
+from freehold.kube.objects import Key, Object
+from freehold.snowflake.kinds.registry import KINDS
+from freehold_controllers.common.claim_index import ClaimIndex
+from freehold_controllers.snowflake.affected_rules import find_woken
+from tests.harness.fakes.estate import crashed_estates
+from tests.reliability.model.resync.controller import started
+from tests.unit.controllers.snowflake.managed.grants.test_role_access import ADOPT, GRANT, AccessRig, future_grant
+
+pytestmark = pytest.mark.slow
+
+RECREATE = {"managementPolicies": {"missingPolicy": "Recreate"}}
+SPECS: dict[str, dict[str, Any]] = {
+    "ENG": {"schemas": [{"name": "D.*", "level": "Read"}]},
+    "BI": {"schemas": [{"name": "D.S", "level": "Read"}]},
+    "WRITER": {"schemas": [{"name": "D.*", "level": "Write"}]},
+    "OWNER": {"futureOwnership": [{"inDatabase": "D", "types": ["TABLE"]}]},
+    "LOADER": {"futureOwnership": [{"inSchema": "D.S", "types": ["TABLE"]}]},
+}
+
+
+class WatchedRig(AccessRig):
+    """Reconciles only the resources that are edited, or that a change of a claim wakes."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.create(*(f"ROLE {role}" for role in SPECS))
+        self.reconciled: list[Key] = []
+        self._queue: dict[Key, None] = {}
+        self._watched = ClaimIndex(KINDS)
+        self._seen: dict[str, Object] = {}
+        self.kube.watcher = self._on_change
+
+    def _on_change(self, before: Object | None, after: Object | None) -> None:
+        changed = after or before
+        if changed is None or changed.kind != "Claim":
+            return
+        before = self._seen.pop(changed.name, None)
+        if after:
+            self._seen[after.name] = Object(deepcopy(after.raw))
+        self._watched.on_change(before, after)
+        self._queue.update(dict.fromkeys(sorted(find_woken(self._watched, before, after))))
+
+    async def follow(self, *keys: Key) -> list[str]:
+        """Reconcile resources and all that they wake, and return the write statements."""
+        self._queue.update(dict.fromkeys(keys))
+        self.reconciled = []
+        sent = []
+        while self._queue:
+            key = next(iter(self._queue))
+            del self._queue[key]
+            self.reconciled.append(key)
+            assert len(self.reconciled) < 40, "the resources keep waking each other"
+            sent += await self.reconcile(key)
+        return sent
+
+    def declare(self, role: str, **fields: Any) -> Key:
+        return self.access({"roleName": role, **SPECS[role], **fields}, role.lower())
+
+    async def add(self, *roles: str) -> None:
+        for role in roles:
+            await self.follow(self.declare(role))
+        assert self.errors == {}
+
+    def rebuild(self, schema: str = "D.S") -> dict[str, set[str]]:
+        """Replace a table as dbt does, and return the roles that have each privilege on it."""
+        self.sql(f"DROP TABLE IF EXISTS {schema}.MODEL")
+        self.create(f"TABLE {schema}.MODEL (N INT)")
+        roles: dict[str, set[str]] = {}
+        for row in self.sql(f"SHOW GRANTS ON TABLE {schema}.MODEL"):
+            roles.setdefault(row["privilege"], set()).add(row["grantee_name"])
+        self.sql(f"GRANT OWNERSHIP ON TABLE {schema}.MODEL TO ROLE R COPY CURRENT GRANTS")
+        self.sql(f"DROP TABLE {schema}.MODEL", "R")
+        return roles
+
+    def require_before_each_write(self, privilege: str, role: str) -> None:
+        def check(text: str) -> None:
+            assert role in self.rebuild().get(privilege, ()), f"{role} has a gap before {text}"
+
+        self.before_write = check
+
+    def notices(self) -> list[Any]:
+        return [notice for key in self.keys for notice in self.stored(key)["status"].get("notices", ())]
+
+
+@pytest.fixture
+def rig() -> WatchedRig:
+    return WatchedRig()
+
+
+def names(keys: Iterable[Key]) -> set[str]:
+    return {key.name for key in keys}
+
+
+@pytest.mark.parametrize(("first", "second"), [("ENG", "BI"), ("BI", "ENG")])
+@pytest.mark.parametrize("leaves_first", [True, False])
+async def test_reader_has_no_gap_while_another_comes_or_goes(
+    rig: WatchedRig, first: str, second: str, leaves_first: bool
+) -> None:
+    await rig.add(first)
+    rig.require_before_each_write("SELECT", first)
+    await rig.add(second)
+    assert (rig.rebuild()["SELECT"], rig.notices()) == ({"ENG", "BI"}, [])
+    assert [reason for reason, _ in rig.events if reason == "DriftCorrected"] == []
+    assert await rig.follow(*rig.keys) == []
+
+    leaves, stays = (first, second) if leaves_first else (second, first)
+    rig.require_before_each_write("SELECT", stays)
+    await rig.follow(rig.delete(rig.key(leaves.lower())))
+    assert (rig.rebuild()["SELECT"], rig.grants(f"ROLE {leaves}")) == ({stays}, set())
+
+
+@pytest.mark.parametrize("order", list(itertools.permutations(["BI", "WRITER", "OWNER"])), ids="-".join)
+async def test_writer_and_future_owner_of_the_database_keep_their_access(rig: WatchedRig, order: list[str]) -> None:
+    await rig.add("ENG")
+    for role in order:
+        await rig.add(role)
+        if role == "OWNER":
+            rig.require_before_each_write("OWNERSHIP", "OWNER")
+    roles = rig.rebuild()
+    assert (roles["SELECT"], roles["INSERT"], roles["OWNERSHIP"]) == ({"ENG", "BI", "WRITER"}, {"WRITER"}, {"OWNER"})
+    assert rig.notices() == []
+    assert not rig.sql("SHOW FUTURE GRANTS IN SCHEMA D.P")
+
+    rig.before_write = lambda _text: None
+    await rig.follow(rig.delete(rig.key("owner")))
+    assert rig.grants("ROLE OWNER") == set()
+
+
+async def test_schema_reader_is_not_ready_before_it_has_its_future_grants(rig: WatchedRig) -> None:
+    await rig.add("ENG")
+    await rig.reconcile(key := rig.declare("BI"))
+    assert rig.sync_error(key).startswith('FutureGrantsPending: the future grants in "D"."S" wait until')
+    assert "SELECT D.S.A" in rig.grants("ROLE BI")
+
+
+async def test_resync_does_not_skip_a_rule_that_another_waits_for(rig: WatchedRig) -> None:
+    await rig.add("ENG")
+    async with started(rig) as controller:
+        await controller.reconcile(rig.key("eng"))
+        assert await controller.resync() == set()
+        await controller.reconcile(rig.declare("BI"))
+        assert rig.key("eng") in await controller.resync()
+
+
+async def test_one_resource_reads_the_database_and_writes_a_schema(rig: WatchedRig) -> None:
+    await rig.add("WRITER", "ENG")
+    await rig.follow(rig.declare("ENG", schemas=[*SPECS["ENG"]["schemas"], {"name": "D.S", "level": "Write"}]))
+    assert (rig.rebuild()["INSERT"], rig.errors, rig.notices()) == ({"ENG", "WRITER"}, {}, [])
+
+
+async def test_single_future_grant_on_a_schema_waits_too(rig: WatchedRig) -> None:
+    await rig.add("ENG")
+    rig.require_before_each_write("SELECT", "ENG")
+    await rig.follow(rig.apply(GRANT, "single", future_grant(inSchema="D.S")))
+    assert (rig.rebuild()["SELECT"], rig.errors) == ({"ENG", "READER"}, {})
+
+
+async def test_grant_ownership_on_a_schema_wakes_the_readers_of_the_database(rig: WatchedRig) -> None:
+    await rig.add("ENG")
+    spec = {"accountRole": "LOADER", "future": {"objectTypePlural": "TABLES", "inSchema": "D.S"}}
+    await rig.follow(rig.apply("GrantOwnership", "loader", spec))
+    assert rig.rebuild() == {"SELECT": {"ENG"}, "OWNERSHIP": {"LOADER"}}
+
+
+async def test_owner_of_a_schema_replaces_the_repeated_owner_of_the_database(rig: WatchedRig) -> None:
+    await rig.add("OWNER", "BI", "LOADER")
+    assert rig.rebuild() == {"SELECT": {"BI"}, "OWNERSHIP": {"LOADER"}}
+    assert rig.rebuild("D.P")["OWNERSHIP"] == {"OWNER"}
+    assert await rig.follow(*rig.keys) == []
+    await rig.follow(rig.delete(rig.key("loader")))
+    assert rig.rebuild()["OWNERSHIP"] == {"OWNER"}
+
+
+async def test_future_ownership_is_not_extended_to_a_managed_access_schema(rig: WatchedRig) -> None:
+    rig.sql("ALTER SCHEMA D.S ENABLE MANAGED ACCESS", "R")
+    await rig.add("OWNER", "ENG", "BI")
+    assert rig.grants("ROLE OWNER") == {"OWNERSHIP D.<TABLE>"}
+    assert "SELECT D.S.<TABLE>" in rig.grants("ROLE BI")
+
+
+async def test_adopted_future_ownership_is_not_extended_to_a_schema_that_overrides_it(rig: WatchedRig) -> None:
+    await rig.add("BI")
+    rig.sql("GRANT OWNERSHIP ON FUTURE TABLES IN DATABASE D TO ROLE OWNER")
+    assert await rig.follow(key := rig.declare("OWNER", **ADOPT)) == []
+    assert await rig.follow(key) == []
+
+
+@pytest.mark.parametrize("obstacle", ["by hand", "single grant", "paused", "failing"])
+async def test_no_future_grant_is_made_that_would_disable_one_which_is_not_repeated(
+    rig: WatchedRig, obstacle: str
+) -> None:
+    await rig.add("ENG")
+    if obstacle == "by hand":
+        rig.sql("GRANT SELECT ON FUTURE TABLES IN DATABASE D TO ROLE READER")
+    elif obstacle == "single grant":
+        await rig.follow(rig.apply(GRANT, "single", future_grant()))
+    else:
+        await rig.follow(key := rig.access(SPECS["ENG"]))
+        await rig.follow(rig.edit(key, **({"paused": True} if obstacle == "paused" else {"memberOf": ["PUBLIC"]})))
+    await rig.follow(key := rig.declare("BI"))
+    assert (rig.rebuild()["SELECT"], rig.sync_error(key)) == ({"ENG", "READER"}, "")
+    assert "declare each future grant on the database in a RoleAccess" in rig.notice(key, "GrantedAtResync")
+
+
+async def test_reader_that_only_detects_drift_repeats_its_future_grants(rig: WatchedRig) -> None:
+    await rig.follow(rig.declare("ENG", managementPolicies={"driftPolicy": "detect-only"}))
+    await rig.add("BI")
+    assert rig.rebuild()["SELECT"] == {"ENG", "BI"}
+
+
+async def test_schema_that_is_created_later_and_rebuilt_is_read_at_once(rig: WatchedRig) -> None:
+    await rig.add("ENG", "OWNER")
+    await rig.follow(rig.declare("BI", schemas=[{"name": "D.NEW", "level": "Read"}]))
+    schema = rig.apply("Schema", "new", {"databaseName": "D", "name": "NEW", **RECREATE})
+    for _ in range(2):
+        await rig.follow(schema)
+        assert (rig.rebuild("D.NEW"), rig.errors) == ({"SELECT": {"ENG", "BI"}, "OWNERSHIP": {"OWNER"}}, {})
+        rig.sql("DROP SCHEMA D.NEW", "R")
+
+
+async def test_crash_after_each_write_leaves_both_readers_their_access() -> None:
+    async def prepare() -> WatchedRig:
+        rig = WatchedRig()
+        await rig.add("ENG")
+        rig.declare("BI")
+        return rig
+
+    async for rig, _ in crashed_estates(prepare):
+        assert "ENG" in rig.rebuild()["SELECT"]
+        await rig.settle()
+        assert (rig.rebuild()["SELECT"], rig.errors) == ({"ENG", "BI"}, {})
+
+
+@pytest.mark.parametrize("existing", [("ENG",), ("BI",), ("ENG", "WRITER", "OWNER")], ids="-".join)
+async def test_plan_shows_the_statements_of_the_woken_resources(rig: WatchedRig, existing: tuple[str, ...]) -> None:
+    await rig.add(*existing)
+    new = "ENG" if "BI" in existing else "BI"
+    entries = await rig.plan({Key("RoleAccess", "n", new.lower()): {"roleName": new, **SPECS[new]}})
+    sent = await rig.follow(rig.declare(new))
+    assert sorted(text for entry in entries for text in entry.statements) == sorted(sent)
+    assert [(entry.action, entry.notes) for entry in entries if entry.action == "deny" or entry.notes] == []
+
+
+RULES: dict[str, tuple[str, dict[str, Any]]] = {
+    "warehouse": ("RoleAccess", {"roleName": "READER", "warehouses": [{"name": "NEW", "level": "Use"}]}),
+    "warehouses": ("RoleAccess", {"roleName": "OTHER", "warehouses": [{"name": "N*", "level": "Use"}]}),
+    "databases": ("RoleAccess", {"roleName": "OTHER", "schemas": [{"name": "N*.*", "level": "Read"}]}),
+    "grantee": ("RoleAccess", {"roleName": "NEW", "warehouses": [{"name": "W", "level": "Use"}]}),
+    "member": ("RoleAccess", {"roleName": "BI", "members": {"users": ["NEW"]}}),
+    "assignment": ("AccountRoleAssignment", {"roleName": "ENG", "toUser": "NEW"}),
+    "tables": ("RoleAccess", {"roleName": "ENG", "objects": [{"type": "TABLE", "name": "D.S.N*", "level": "Read"}]}),
+    "elsewhere": ("RoleAccess", {"roleName": "WRITER", "schemas": [{"name": "D.P", "level": "Read"}]}),
+    "all": (
+        GRANT,
+        {**future_grant(), "onSchemaObject": {"all": {"objectTypePlural": "TABLES", "inSchema": "D.S"}}},
+    ),
+}
+NEW_TABLE = {"databaseName": "D", "schemaName": "S", "columns": [{"name": "N", "type": "NUMBER"}]}
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec", "woken"),
+    [
+        ("Warehouse", {}, {"warehouse", "warehouses"}),
+        ("Database", {}, {"databases"}),
+        ("AccountRole", {}, {"grantee"}),
+        ("User", {}, {"member", "assignment"}),
+        ("Table", NEW_TABLE, {"tables", "all"}),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+async def test_new_object_wakes_only_the_rules_that_name_it(
+    rig: WatchedRig, kind: str, spec: dict[str, Any], woken: set[str]
+) -> None:
+    rig.sql("GRANT CREATE USER ON ACCOUNT TO ROLE R")
+    await rig.follow(*(rig.apply(rule_kind, name, rule) for name, (rule_kind, rule) in RULES.items()))
+    key = rig.apply(kind, "new", {"name": "NEW", **RECREATE, **spec})
+    for _ in range(2):
+        sent = await rig.follow(key)
+        assert names(rig.reconciled) == {"new", *woken}
+        assert any(text.startswith("GRANT") for text in sent)
+        assert woken.isdisjoint(rig.errors)
+        rig.sql(f"DROP {KINDS[kind].object_type} {'D.S.' * (kind == 'Table')}NEW", "R")
+
+
+async def test_adopted_object_wakes_nothing(rig: WatchedRig) -> None:
+    await rig.add("BI")
+    await rig.follow(rig.apply("Schema", "s", {"databaseName": "D", "name": "S", **ADOPT}))
+    assert names(rig.reconciled) == {"s"}

@@ -154,6 +154,9 @@ spec:
               grant:
                 properties:
                   applied: {type: boolean}
+                  awaitedSchemas:
+                    items: {type: string}
+                    type: array
                   clones:
                     additionalProperties: {format: date-time, type: string}
                     type: object

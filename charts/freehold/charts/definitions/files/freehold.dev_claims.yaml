@@ -621,7 +621,13 @@ spec:
                   futureSince:
                     format: date-time
                     type: string
-                    description: The created_on time of the rule's future grant.
+                    description: The created_on time of the rule's newest future grant.
+                  awaitedSchemas:
+                    items:
+                      type: string
+                    type: array
+                    description: Quoted names of the schemas in which the rule waits to make a future grant, until the rules
+                      with future grants on their database have made theirs there.
                   revoked:
                     type: boolean
                     description: True if the rule was removed and its grants were revoked. The claim stays only for dropped

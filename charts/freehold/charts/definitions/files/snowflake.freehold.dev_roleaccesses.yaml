@@ -614,8 +614,8 @@ spec:
                       minLength: 1
                       pattern: ^[^\x00]+$
                       type: string
-                      description: Name of the database. Case-sensitive. It has no effect in a schema with future grants on
-                        the same type.
+                      description: Name of the database. Case-sensitive. It has no effect in a managed access schema, or in
+                        a schema with future grants on the same type that no resource declares.
                     inSchema:
                       maxLength: 1024
                       minLength: 1

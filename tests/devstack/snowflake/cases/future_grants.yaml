@@ -182,7 +182,7 @@ types that are not emulated accept future grants:
   - {sql: REVOKE SELECT ON FUTURE SEMANTIC VIEWS IN SCHEMA d.public FROM ROLE supplier, effect: [revoke SELECT ON FUTURE SEMANTIC VIEW IN SCHEMA D.PUBLIC FROM ROLE SUPPLIER BY R]}
   - {sql: GRANT SELECT ON FUTURE AGENTS IN DATABASE d TO ROLE supplier, error: '003008', text: Invalid object type 'CORTEX_AGENT' for privilege 'SELECT'.}
   - {sql: GRANT APPLY ON FUTURE JOIN POLICIES IN DATABASE d TO ROLE supplier, error: '999999', text: Future grants on objects of type JOIN_POLICY are not supported.}
-  - {sql: GRANT OWNERSHIP ON FUTURE SNAPSHOT SETS IN DATABASE d TO ROLE supplier, error: '999999', text: Future grants on objects of type SNAPSHOT_SET are not supported.}
+  - {sql: GRANT OWNERSHIP ON FUTURE BACKUP SETS IN DATABASE d TO ROLE supplier, error: '999999', text: Future grants on objects of type BACKUP_SET are not supported.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/grant-privilege
 opaque types without objects:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
@@ -13,13 +12,13 @@ from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grant
 from freehold.snowflake.kinds.grants.role_access import LIST_BY_TYPE, MAX_ENTRIES, ROLE_ACCESS, imported_spec
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import FoundGrant, spec_name
+from freehold.snowflake.sql.bindings import is_valid_privilege
 from freehold.snowflake.sql.privileges import single_privilege_error
 from freehold.snowflake.sql.securables import INSTANCE, SECURABLES
 from freehold_cli.account.inventory import Objects
 from freehold_cli.importing.access.folding import fold
 from freehold_cli.importing.result import ImportedResource, role_group
 
-_PRIVILEGE = re.compile(r"[A-Z][A-Z0-9 ._]*")
 _DECLARED = {name: kind.imports.grants for name, kind in KINDS.items() if kind.imports.grants}
 _GROUPS = {"SHARE": "shares", "APPLICATION": "applications"}
 """The folders for the grants to the grantees that no RoleAccess can name."""
@@ -58,7 +57,7 @@ def why_not_importable(listed: ListedGrant) -> str:
 
 @cache
 def _privilege_problem(privilege: str, object_type: str) -> str:
-    if not _PRIVILEGE.fullmatch(privilege) or (object_type != "ACCOUNT" and not SECURABLES[object_type].grantable):
+    if not is_valid_privilege(privilege) or (object_type != "ACCOUNT" and not SECURABLES[object_type].grantable):
         return f"no kind grants {privilege} on {object_type}"
     return single_privilege_error(privilege, object_type, 1).partition(";")[0]
 

@@ -15,7 +15,8 @@ from freehold.api.access import WILDCARD, matches
 from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grant, role_part
 from freehold.snowflake.grants.levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS
-from freehold.snowflake.sql.privileges import show_grants_names
+from freehold.snowflake.sql.bindings import INHERITED, is_valid_privilege
+from freehold.snowflake.sql.privileges import ALL_PRIVILEGES, is_unknown_part_of_all, show_grants_names
 from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
 
 Parts = tuple[str, ...]
@@ -167,6 +168,15 @@ class Selector:
         return _by_shown_name(self.privileges)
 
     @cached_property
+    def selects_unknown_privileges(self) -> bool:
+        """True for ALL PRIVILEGES, which stands for the privileges that this release does not know, and grants none.
+
+        `allPrivileges` has this rule besides one for each known privilege. If GRANT ALL was once sent by another tool,
+        it has granted more than those, and the removal of the resource must revoke them too.
+        """
+        return self.privileges in ((ALL_PRIVILEGES,), (f"{INHERITED} {ALL_PRIVILEGES}",))
+
+    @cached_property
     def future_depths(self) -> tuple[int, ...]:
         """The name lengths of the containers that can get a future grant: 1 for a database, 2 for a schema."""
         if not (self.with_future and self.is_pattern and SECURABLES[self.type].supports_future):
@@ -180,7 +190,16 @@ class Selector:
 
     def has_class_of(self, grant: Grant) -> bool:
         """Return True if a grant has one of the privileges, on a type whose objects share names with this one."""
-        return grant.privilege in self.shown_privileges and namespace_class_of(grant.type) == self._object_class
+        is_named = grant.privilege in self.shown_privileges
+        has_privilege = self._has_unknown_privilege(grant) if self.selects_unknown_privileges else is_named
+        return has_privilege and namespace_class_of(grant.type) == self._object_class
+
+    def _has_unknown_privilege(self, grant: Grant) -> bool:
+        """Return True if a grant has a privilege that may come from GRANT ALL, and that no known privilege selects."""
+        if grant.provided_role or grant.is_inherited != self.privileges[0].startswith(INHERITED):
+            return False
+        privilege = grant.privilege.removeprefix(f"{INHERITED} ")
+        return is_unknown_part_of_all(privilege, self.type) and is_valid_privilege(privilege)
 
     @cached_property
     def _object_class(self) -> str:

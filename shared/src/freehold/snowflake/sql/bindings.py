@@ -13,6 +13,7 @@ from itertools import takewhile
 
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Name
+from freehold.snowflake.sql.privileges import ALL_PRIVILEGES, CURRENT_NAMES
 
 BindingPart = tuple[str | Name, ...]
 """A part of a binding, such as a securable (`ON TABLE "T"`) or a grantee (`TO ROLE "R"`)."""
@@ -32,8 +33,8 @@ _TYPE_SYNONYMS: Mapping[str, str] = {
     "VOLUME": "EXTERNAL VOLUME",
 }
 """Object types that GRANT treats as another type. ON ALL and ON FUTURE keep them distinct."""
-_PRIVILEGE_SYNONYMS: Mapping[str, str] = {"ALL": "ALL PRIVILEGES", "CREATE DATA EXCHANGE LISTING": "CREATE LISTING"}
-"""Canonical names of privileges (for listings, see behavior change 1926 in the Snowflake documentation)."""
+_PRIVILEGE_SYNONYMS: Mapping[str, str] = {"ALL": ALL_PRIVILEGES, **CURRENT_NAMES}
+"""Canonical names of privileges."""
 _CONNECTORS = frozenset({"ON", "TO", "IN", "OF"})
 """Keywords that join the parts of a binding and must not appear inside a part."""
 
@@ -89,6 +90,15 @@ def canonical_privilege(text: str) -> str:
         return normalize_privilege(text)
     except InvalidName:
         return ""
+
+
+def is_valid_privilege(text: str) -> bool:
+    """Return True if a privilege from SHOW GRANTS is only uppercase keywords, and so can be a part of a statement."""
+    try:
+        Binding((text,))
+    except InvalidName:
+        return False
+    return bool(canonical_privilege(text))
 
 
 def ownership(securable: BindingPart) -> Binding:

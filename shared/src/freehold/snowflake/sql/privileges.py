@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping
 from functools import cache
 
 from freehold.base.identifiers import quote
-from freehold.snowflake.sql.securables import SECURABLES
+from freehold.snowflake.sql.securables import CLASSES, SECURABLES
 
 _ACCOUNTADMIN_ONLY = frozenset({
     "BIND SERVICE ENDPOINT", "CREATE ACCOUNT", "CREATE API INTEGRATION", "CREATE APPLICATION",
@@ -25,7 +25,8 @@ _ACCOUNTADMIN_ONLY = frozenset({
 """Account privileges that "must be granted by the ACCOUNTADMIN role". MANAGE GRANTS is not sufficient."""
 
 _ACCOUNT_PRIVILEGES = frozenset({
-    "APPLY CONTACT", "APPLY PACKAGES POLICY", "APPLY TAG", "ATTACH POLICY", "AUDIT", "CANCEL QUERY",
+    "APPLY BACKUP POLICY", "APPLY BACKUP RETENTION LOCK", "APPLY CONTACT", "APPLY FEATURE POLICY",
+    "APPLY PACKAGES POLICY", "APPLY TAG", "ATTACH POLICY", "AUDIT", "CANCEL QUERY",
     "EXECUTE DATA METRIC FUNCTION", "EXECUTE MANAGED ALERT", "IMPERSONATE", "IMPORT LISTING",
     "IMPORT ORGANIZATION LISTING", "MANAGE ACCOUNT SUPPORT CASES", "MANAGE ACCOUNTS",
     "MANAGE APPLICATION SPECIFICATIONS", "MANAGE CALLER GRANTS", "MANAGE CORTEX EXTENSION SECURITY SCAN",
@@ -63,8 +64,21 @@ _CONTAINER_BY_CREATE_PRIVILEGE: Mapping[str, str] = {
     **{each: "ACCOUNT" for each in _ACCOUNTADMIN_ONLY if each.startswith("CREATE ")},
     **dict.fromkeys(("CREATE ORGANIZATION LISTING", "CREATE ORGANIZATION PROFILE"), "ACCOUNT"),
     "CREATE DATA EXCHANGE LISTING": "ACCOUNT",
-    "CREATE TEMPORARY TABLE": "SCHEMA",
+    **dict.fromkeys(("CREATE FEATURE POLICY", "CREATE TEMPORARY TABLE"), "SCHEMA"),
 }
+
+CURRENT_NAMES: Mapping[str, str] = {
+    "CREATE DATA EXCHANGE LISTING": "CREATE LISTING",
+    "CREATE SNAPSHOT POLICY": "CREATE BACKUP POLICY",
+    "CREATE SNAPSHOT SET": "CREATE BACKUP SET",
+    "APPLY SNAPSHOT RETENTION LOCK": "APPLY BACKUP RETENTION LOCK",
+    **{f"CREATE {name.rpartition('.')[2]}": f"CREATE {name}" for name in CLASSES},
+}
+"""The names that statements have for privileges, by their deprecated names and by their short names in SHOW GRANTS.
+
+Sources: behavior change 1926, and "Terminology change" in the release notes for backups.
+"""
+_OTHER_NAMES = {current: other for other, current in CURRENT_NAMES.items()}
 
 _CLASS_PRIVILEGE_PREFIX = "CREATE SNOWFLAKE."
 _CONTAINER_DESCRIPTIONS = {"ACCOUNT": "the account", "DATABASE": "a database", "SCHEMA": "a schema"}
@@ -74,7 +88,8 @@ _KNOWN_PRIVILEGES = frozenset(
 _NON_PRIVILEGE_KEYWORDS = frozenset({"ALL", "CALLER", "GRANT", "INHERITED"})
 """Leading keywords of GRANT forms that SHOW GRANTS does not list, so they could be neither observed nor revoked."""
 _SHARE_ONLY_PRIVILEGE = "REFERENCE_USAGE"
-_ALL_SPELLINGS = frozenset({"ALL", "ALL PRIVILEGES"})
+ALL_PRIVILEGES = "ALL PRIVILEGES"
+_ALL_SPELLINGS = frozenset({"ALL", ALL_PRIVILEGES})
 IMPORTED_PRIVILEGES = "IMPORTED PRIVILEGES"
 
 _NOT_IN_ALL = frozenset({IMPORTED_PRIVILEGES, "MANAGE GRANTS", "REFERENCE_USAGE"})
@@ -139,9 +154,7 @@ def _find_intended(privilege: str, securable: str) -> str:
 
 @cache
 def _privileges_by_spelling(securable: str) -> Mapping[str, str]:
-    creates = (each for each, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
-    privileges = sorted({*(_PRIVILEGES_BY_TYPE[securable] or ()), *creates})
-    return {spelling: each for each in privileges for spelling in _spellings(each)}
+    return {spelling: each for each in sorted(_known_on(securable)) for spelling in _spellings(each)}
 
 
 def _spellings(word: str) -> list[str]:
@@ -165,11 +178,22 @@ def expand_all_privileges(object_type: str) -> tuple[str, ...]:
     securable = _normalize(object_type)
     if reason := _UNEXPANDABLE_TYPES.get(securable):
         raise InvalidPrivilege(f"cannot grant all privileges on {securable}, because {reason}; list each privilege")
-    grantable = _PRIVILEGES_BY_TYPE.get(securable)
-    if not grantable:
+    if not _PRIVILEGES_BY_TYPE.get(securable):
         raise InvalidPrivilege(f"the privileges on {securable} are unknown; list each privilege")
-    create_privileges = (each for each, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
-    return tuple(sorted({*grantable, *create_privileges} - _NOT_IN_ALL))
+    return tuple(sorted(_known_on(securable) - _NOT_IN_ALL))
+
+
+def is_unknown_part_of_all(privilege: str, securable: str) -> bool:
+    """Return True if ALL PRIVILEGES on a type may include a privilege that `expand_all_privileges` lacks."""
+    current = CURRENT_NAMES.get(privilege, privilege)
+    return current != "OWNERSHIP" and current not in _NOT_IN_ALL and current not in _known_on(securable)
+
+
+@cache
+def _known_on(securable: str) -> frozenset[str]:
+    """Return the known privileges on a type, including its CREATE privileges."""
+    creates = (name for name, container in _CONTAINER_BY_CREATE_PRIVILEGE.items() if container == securable)
+    return frozenset(creates).union(_PRIVILEGES_BY_TYPE.get(securable) or ())
 
 
 def requires_accountadmin(privilege: str, object_type: str) -> bool:
@@ -190,7 +214,10 @@ def show_grants_names(privilege: str) -> tuple[str, ...]:
     """Return the names under which SHOW GRANTS may list an uppercase privilege.
 
     A built-in class may be listed without its database and schema: CREATE SNOWFLAKE.ML.FORECAST as CREATE FORECAST.
+    A renamed privilege may be listed under its deprecated name.
     """
+    if privilege in _OTHER_NAMES:
+        return privilege, _OTHER_NAMES[privilege]
     short = f"CREATE {privilege.rpartition('.')[2]}"
     if privilege.startswith(_CLASS_PRIVILEGE_PREFIX) and short not in _CONTAINER_BY_CREATE_PRIVILEGE:
         return privilege, short

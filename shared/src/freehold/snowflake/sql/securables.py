@@ -108,6 +108,8 @@ _SCHEMA_TYPES = (
     SecurableType("APPLICATION SERVICE", ("MONITOR", "OPERATE", "USAGE"), ownership_transferable=False),
     SecurableType("ARTIFACT REPOSITORY", ("READ",), ownership_transferable=False, has_built_ins=True),
     SecurableType("AUTHENTICATION POLICY", ("APPLY",)),
+    SecurableType("BACKUP POLICY", ("APPLY",)),
+    SecurableType("BACKUP SET", ("USAGE",)),
     SecurableType("CONTACT", ("APPLY", "MODIFY"), ownership_transferable=False, supports_future_ownership=True),
     SecurableType("CORTEX EXTENSION", ("READ", "WRITE"), ownership_transferable=False),
     SecurableType("CORTEX SEARCH SERVICE", ("MONITOR", "OPERATE", "USAGE"), supports_future_ownership=True),
@@ -162,8 +164,6 @@ _SCHEMA_TYPES = (
     SecurableType("SERVICE", ("DROP", "MONITOR", "OPERATE", "USAGE"), ownership_transferable=False),
     SecurableType("SESSION POLICY", ("APPLY",), supports_future=False),
     SecurableType("SNAPSHOT", ("USAGE",), supports_future=False),
-    SecurableType("SNAPSHOT POLICY", ("USAGE",)),
-    SecurableType("SNAPSHOT SET", ("USAGE",)),
     SecurableType("STAGE", ("READ", "USAGE", "WRITE"), supports_future_ownership=True),
     SecurableType("STORAGE LIFECYCLE POLICY", ("APPLY",), supports_all=False, supports_future=False, deletes_rows=True),
     SecurableType("STREAM", ("SELECT",), supports_future_ownership=True),
@@ -229,7 +229,7 @@ UNIVERSAL_LISTINGS = (
 )  # fmt: skip
 """The `SCHEMA_LISTINGS` that every account supports. The others can depend on the edition, region or release."""
 
-_OTHER_LISTINGS = ("BACKUP POLICIES", "BACKUP SETS", "DCM PROJECTS", "FEATURE POLICIES")
+_OTHER_LISTINGS = ("DCM PROJECTS", "FEATURE POLICIES")
 """Types in a schema that are not in the table above. Source: "SHOW <objects>" in the Snowflake SQL reference."""
 
 _SECURABLE_LISTINGS = tuple(_LISTED_AS.get(each.keyword, each.plural) for each in _SCHEMA_TYPES)

@@ -175,11 +175,11 @@ async def test_role_that_sees_only_some_objects_writes_no_pattern() -> None:
 
 async def test_grant_that_no_kind_manages_is_a_failure() -> None:
     estate = granted_used_account("GRANT SELECT ON TABLE D.S.T1 TO USER JOE")
-    unknown = {"privilege": "USAGE", "granted_on": "BACKUP_SET", "name": "D.S.NIGHTLY", "granted_by": "R"}
+    unknown = {"privilege": "USAGE", "granted_on": "DCM_PROJECT", "name": "D.S.NIGHTLY", "granted_by": "R"}
     estate.rewrite_rows = lambda text, rows: (*rows, unknown) if text == 'SHOW GRANTS TO ROLE "TEAM"' else rows
     assert [each.source for each in (await read(estate)).failures] == [
         "SELECT ON TABLE D.S.T1 TO USER JOE",
-        "USAGE ON BACKUP SET D.S.NIGHTLY TO ROLE TEAM",
+        "USAGE ON DCM PROJECT D.S.NIGHTLY TO ROLE TEAM",
     ]
 
 

@@ -178,7 +178,8 @@ class RuleRemoval:
         )
         is_already_reported = rule.record.revoked and not revoked_count
         # The rule of an empty RoleAccess has no selectors, and never gave access.
-        if rule.selectors and not is_already_reported:
+        has_given_nothing = not rule.selectors or (rule.selects_unknown_privileges and not revoked_count)
+        if not has_given_nothing and not is_already_reported:
             reason = Reason.REVOKED if revoked_count and not unverified else Reason.RELEASED
             event_type: Literal["Normal", "Warning"] = "Warning" if may_be_hidden else "Normal"
             self.rule_set.deps.record_event(self.removed.managed.resource, reason, message, type_=event_type)

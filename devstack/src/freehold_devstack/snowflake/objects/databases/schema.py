@@ -100,7 +100,7 @@ TYPE = ObjectType(
         grantable=frozenset(
             phrases("ADD SEARCH OPTIMIZATION, APPLYBUDGET, EXECUTE AUTO CLASSIFICATION, MODIFY, MONITOR, USAGE")
         )
-        | {"CREATE HYBRID TABLE", "CREATE TEMPORARY TABLE"},
+        | {"CREATE HYBRID TABLE", "CREATE MULTI PARTY APPROVAL POLICY", "CREATE TEMPORARY TABLE"},
         alter="MODIFY",
         describe="MONITOR",
     ),

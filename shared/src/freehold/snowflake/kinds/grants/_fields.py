@@ -214,8 +214,8 @@ class AllPrivilegesSpec(PrivilegesSpec):
     """
     all_privileges: bool | None = None
     """Grants every privilege that this Freehold release knows for the object type. Alternative to privileges. Each is
-    granted, checked for drift and revoked separately, and later releases may add more. Not supported for the account,
-    stages or tags.
+    granted, checked for drift and revoked separately, and later releases may add more. Its removal also revokes the
+    privileges that this release does not know, but never OWNERSHIP. Not supported for the account, stages or tags.
     """
 
 

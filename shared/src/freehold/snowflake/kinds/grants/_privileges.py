@@ -30,7 +30,7 @@ from freehold.snowflake.sql.securables import SECURABLES, type_for_plural
 _ACCOUNTADMIN = "ACCOUNTADMIN"
 _ALL_PRIVILEGES_WARNING = (
     "spec.allPrivileges: Freehold grants each privilege separately instead of using GRANT ALL, so privileges that "
-    "Snowflake adds after this release are not included"
+    "Snowflake adds after this release are not granted"
 )
 
 
@@ -100,11 +100,14 @@ def grant_bindings(privilege_names: Iterable[str], securable: BindingPart, grant
 
 
 def desired_privileges(spec: AllPrivilegesSpec, securable: str) -> tuple[str, ...]:
-    """Return the privileges to grant, expanding allPrivileges. Raise InvalidName if the type does not support it."""
+    """Return the privilege of each rule. Raise InvalidName if the type does not support allPrivileges.
+
+    For allPrivileges, these are the known ones, and ALL PRIVILEGES for the others, which are only revoked.
+    """
     if not spec.all_privileges:
         return tuple(spec.privileges)
     try:
-        return privileges.expand_all_privileges(securable)
+        return *privileges.expand_all_privileges(securable), privileges.ALL_PRIVILEGES
     except privileges.InvalidPrivilege as error:
         raise InvalidName(field_error("spec.allPrivileges", f"{error}")) from error
 

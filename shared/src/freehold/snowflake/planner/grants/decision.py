@@ -12,6 +12,9 @@ selected before, and those that its own future grant has reached. A rule that wa
 selects nothing there that is older than the clone, such as the source after a swap, unless its spec has
 `adoptionPolicy: adopt`.
 
+`allPrivileges` has a rule for each known privilege, and one for ALL PRIVILEGES. That one grants nothing, and selects
+every listed privilege that this release does not know, except OWNERSHIP.
+
 A rule **keeps** (`kept_by`) what it selects if it has a proof, is permitted and is declared. Against the removal of
 another namespace's rule, it must also not be paused, its role must be able to make the grant, and its spec must
 have the current names.
@@ -690,7 +693,7 @@ def _privilege_to_revoke(grant: Grant, selector: Selector, account: Account) -> 
             return grant.privilege
         if Name(grant.parts) in databases.flagged:
             return IMPORTED_PRIVILEGES
-    return selector.shown_privileges[grant.privilege]
+    return selector.shown_privileges.get(grant.privilege, grant.privilege)
 
 
 def _filter_revocable(

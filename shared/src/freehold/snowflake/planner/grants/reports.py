@@ -556,7 +556,9 @@ def status_rows(decisions: Sequence[Decision], account: Account) -> list[Row]:
     """Return the rows for `status.showOutput`: counts for a RoleAccess, and otherwise one row for each rule."""
     is_role_access = any(is_entry(decision.rule.binding) for decision in decisions)
     if not is_role_access:
-        return [_status_row(decision, account) for decision in decisions]
+        return [
+            _status_row(decision, account) for decision in decisions if not decision.rule.selects_unknown_privileges
+        ]
     # A RoleAccess with empty lists has one rule without selectors, which is not counted.
     entry_count = sum(1 for decision in decisions if decision.rule.selectors)
     desired = {(decision.rule.grantee, grant) for decision in decisions for grant in decision.desired}

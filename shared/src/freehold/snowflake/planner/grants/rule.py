@@ -139,6 +139,11 @@ class GrantRule:
         has_unconfirmed_grant = "GRANT" in (self.record.pending or ()) and not self.record.applied
         return self.record.unlisted or has_unconfirmed_grant
 
+    @property
+    def selects_unknown_privileges(self) -> bool:
+        """See `Selector.selects_unknown_privileges`."""
+        return any(selector.selects_unknown_privileges for selector in self.selectors)
+
     @cached_property
     def permitted_selectors(self) -> tuple[Selector, ...]:
         """The selectors, narrowed to leave out the refused objects and containers. A refusal of all is ignored."""

@@ -197,6 +197,8 @@ def desired_grants(rule: GrantRule, objects: Objects) -> dict[Grant, Selector]:
 
     A future rule has only its future grant here, because Snowflake grants on the later objects.
     """
+    if rule.selects_unknown_privileges:
+        return {}
     selectors = [selector for selector in rule.permitted_selectors if not selector.only_later]
     selector_by_type = {selector.type: selector for selector in selectors}
     return {grant: selector_by_type[grant.type] for grant in expand(selectors, objects.inventory)}

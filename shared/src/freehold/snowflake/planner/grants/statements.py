@@ -299,11 +299,17 @@ def _provided_role_sql(step: Step) -> Sql:
     )
 
 
+def _parse_known(rule: Binding) -> tuple[Grantee, list[Selector]]:
+    """Return the grantee of a rule, and the selectors that name their privileges. Only a listing shows the others."""
+    grantee, selectors = parse_rule(rule)
+    return grantee, [selector for selector in selectors if not selector.selects_unknown_privileges]
+
+
 def exact_steps(rules: Iterable[Binding], action: Action) -> set[Step]:
     """Return the steps that need no listing of objects: those on exact names, and future grants in named containers."""
     steps = set[Step]()
     for rule in rules:
-        grantee, selectors = parse_rule(rule)
+        grantee, selectors = _parse_known(rule)
         steps.update(Step(action, grantee, grant) for grant in expand(selectors, Inventory()))
     return steps
 
@@ -317,7 +323,7 @@ def offline_statements(rules: Sequence[Binding], spec: Mapping[str, Any]) -> lis
     action = Action.GRANT_WITH_OPTION if spec.get("withGrantOption") else Action.GRANT
     on_all = defaultdict[tuple[Grantee, str, Parts], list[Step]](list)
     for rule in rules:
-        grantee, selectors = parse_rule(rule)
+        grantee, selectors = _parse_known(rule)
         for selector in selectors:
             container = selector.prefix
             if container and selector.selects_all(selector.type, container):

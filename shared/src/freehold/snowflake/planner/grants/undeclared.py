@@ -33,6 +33,7 @@ from freehold.snowflake.planner.grants.decision import Action, Step
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantRow, GrantTo, latest, timestamp_of
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.selection import select
+from freehold.snowflake.sql.bindings import is_valid_privilege
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
 from freehold.snowflake.sql.securables import INSTANCE
 
@@ -121,7 +122,9 @@ class Undeclared:
             is_privilege = step.grantee == self.role
             policy = spec.undeclared_privileges if is_privilege else spec.undeclared_members
             # REVOKE needs the class of an instance, and this type means that the class was not found.
-            if policy == "Revoke" and step.grant.type != INSTANCE:
+            has_class = step.grant.type != INSTANCE
+            is_spelled = step.grant.provided_role or is_valid_privilege(step.grant.privilege)
+            if policy == "Revoke" and has_class and is_spelled:
                 revocable.add(step)
         return revocable
 

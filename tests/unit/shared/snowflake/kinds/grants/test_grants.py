@@ -253,7 +253,7 @@ def test_imported_privileges_are_rejected_for_database_role() -> None:
         ("MODEL MONITORS", "QUALITY_MONITOR", True),
         ("SEMANTIC VIEWS", "SEMANTIC_VIEW", True),
         ("SEMANTIC VIEWS", "VIEW", False),
-        ("SNAPSHOT POLICIES", "SNAPSHOT_POLICY", True),
+        ("BACKUP POLICIES", "BACKUP_POLICY", True),
     ],
 )
 async def test_future_grants_match_by_type_name_in_show_grants(plural: str, grantee_name: str, matches: bool) -> None:
@@ -390,11 +390,11 @@ def test_all_privileges_expand_to_one_binding_per_privilege() -> None:
     on_task = {"onSchemaObject": {"objectType": "TASK", "objectName": "D.S.T"}}
     spec = {"accountRole": "R", "allPrivileges": True, **on_task}
     assert binding_names("GrantPrivilegesToAccountRole", spec) == [
-        f'{each} ON TASK "D"."S"."T" TO ROLE "R"' for each in ("APPLYBUDGET", "MONITOR", "OPERATE")
+        f'{each} ON TASK "D"."S"."T" TO ROLE "R"' for each in ("APPLYBUDGET", "MONITOR", "OPERATE", "ALL PRIVILEGES")
     ]
     future = {"onSchemaObject": {"future": {"objectTypePlural": "TASKS", "inDatabase": "D"}}}
     of_database = {"databaseRole": "D.R", "allPrivileges": True, **future}
-    assert len(binding_names("GrantPrivilegesToDatabaseRole", of_database)) == 3
+    assert len(binding_names("GrantPrivilegesToDatabaseRole", of_database)) == 4
     single = binding_names("GrantPrivilegesToAccountRole", {"accountRole": "R", "privileges": ["MONITOR"], **on_task})
     assert set(single) < set(binding_names("GrantPrivilegesToAccountRole", spec))
     (warning,) = KIND.warnings(KIND.spec.model_validate(spec))

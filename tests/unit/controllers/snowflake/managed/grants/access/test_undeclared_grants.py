@@ -103,7 +103,7 @@ async def test_grant_option_by_hand_is_undeclared(rig: AccessEstate) -> None:
     [
         ("APPLICATION ROLE APP.VIEWER", "APP.VIEWER"),
         ("SERVICE ROLE D.S.API!ALL_ENDPOINTS_USAGE", "D.S.API!ALL_ENDPOINTS_USAGE"),
-        ("USAGE ON BACKUP SET D.S.NIGHTLY", "D.S.NIGHTLY"),
+        ("MONITOR ON DCM PROJECT D.S.NIGHTLY", "D.S.NIGHTLY"),
     ],
 )
 async def test_grant_on_an_unknown_type_is_counted_and_named(
@@ -112,7 +112,7 @@ async def test_grant_on_an_unknown_type_is_counted_and_named(
     rig.sql("GRANT CREATE APPLICATION ON ACCOUNT TO ROLE R")
     rig.run("CREATE APPLICATION APP FROM LISTING L", "CREATE STAGE D.S.SPECS")
     rig.run("CREATE SERVICE D.S.API IN COMPUTE POOL POOL FROM @D.S.SPECS SPECIFICATION_FILE = 'api.yaml'")
-    rig.run("CREATE BACKUP SET D.S.NIGHTLY", f"GRANT {granted} TO ROLE READER")
+    rig.run("CREATE DCM PROJECT D.S.NIGHTLY", f"GRANT {granted} TO ROLE READER")
     key = await adopt(rig, privileges=value)
     assert (name in rig.condition(key, CONDITION), count(rig, key)) == (True, 1)
     await resync_after(rig, key, minutes=11)

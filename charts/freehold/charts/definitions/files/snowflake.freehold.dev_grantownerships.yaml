@@ -175,6 +175,8 @@ spec:
                 - AGGREGATION POLICY
                 - ALERT
                 - AUTHENTICATION POLICY
+                - BACKUP POLICY
+                - BACKUP SET
                 - COMPUTE POOL
                 - CORTEX SEARCH SERVICE
                 - DATA METRIC FUNCTION
@@ -221,8 +223,6 @@ spec:
                 - SEQUENCE
                 - SESSION POLICY
                 - SNAPSHOT
-                - SNAPSHOT POLICY
-                - SNAPSHOT SET
                 - SNOWFLAKE INTELLIGENCE
                 - STAGE
                 - STORAGE LIFECYCLE POLICY
@@ -463,6 +463,8 @@ spec:
                     - AGGREGATION POLICIES
                     - ALERTS
                     - AUTHENTICATION POLICIES
+                    - BACKUP POLICIES
+                    - BACKUP SETS
                     - CORTEX SEARCH SERVICES
                     - DBT PROJECTS
                     - DYNAMIC TABLES
@@ -493,8 +495,6 @@ spec:
                     - SEMANTIC VIEWS
                     - SEQUENCES
                     - SESSION POLICIES
-                    - SNAPSHOT POLICIES
-                    - SNAPSHOT SETS
                     - SNAPSHOTS
                     - STAGES
                     - STREAMS

@@ -163,8 +163,9 @@ spec:
               allPrivileges:
                 type: boolean
                 description: Grants every privilege that this Freehold release knows for the object type. Alternative to privileges.
-                  Each is granted, checked for drift and revoked separately, and later releases may add more. Not supported
-                  for the account, stages or tags.
+                  Each is granted, checked for drift and revoked separately, and later releases may add more. Its removal
+                  also revokes the privileges that this release does not know, but never OWNERSHIP. Not supported for the
+                  account, stages or tags.
               withGrantOption:
                 type: boolean
                 description: Allows the grantee to grant the privileges to other roles. Removing it revokes the grant option,
@@ -373,6 +374,8 @@ spec:
                     - APPLICATION SERVICE
                     - ARTIFACT REPOSITORY
                     - AUTHENTICATION POLICY
+                    - BACKUP POLICY
+                    - BACKUP SET
                     - CONTACT
                     - CORTEX EXTENSION
                     - CORTEX SEARCH SERVICE
@@ -415,8 +418,6 @@ spec:
                     - SERVICE
                     - SESSION POLICY
                     - SNAPSHOT
-                    - SNAPSHOT POLICY
-                    - SNAPSHOT SET
                     - STAGE
                     - STORAGE LIFECYCLE POLICY
                     - STREAM
@@ -526,6 +527,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -562,8 +565,6 @@ spec:
                         - SEQUENCES
                         - SERVICES
                         - SESSION POLICIES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - SNAPSHOTS
                         - STAGES
                         - STREAMLITS
@@ -639,6 +640,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -670,8 +673,6 @@ spec:
                         - SEMANTIC VIEWS
                         - SEQUENCES
                         - SERVICES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - STAGES
                         - STREAMLITS
                         - STREAMS
@@ -746,6 +747,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -777,8 +780,6 @@ spec:
                         - SEMANTIC VIEWS
                         - SEQUENCES
                         - SERVICES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - STAGES
                         - STREAMLITS
                         - STREAMS

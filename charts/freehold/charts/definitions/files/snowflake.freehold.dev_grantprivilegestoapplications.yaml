@@ -169,8 +169,9 @@ spec:
               allPrivileges:
                 type: boolean
                 description: Grants every privilege that this Freehold release knows for the object type. Alternative to privileges.
-                  Each is granted, checked for drift and revoked separately, and later releases may add more. Not supported
-                  for the account, stages or tags.
+                  Each is granted, checked for drift and revoked separately, and later releases may add more. Its removal
+                  also revokes the privileges that this release does not know, but never OWNERSHIP. Not supported for the
+                  account, stages or tags.
               application:
                 description: Name of the grantee application in Snowflake. Case-sensitive. Once the object exists, an edit
                   must resolve to the same object.
@@ -332,6 +333,8 @@ spec:
                     - APPLICATION SERVICE
                     - ARTIFACT REPOSITORY
                     - AUTHENTICATION POLICY
+                    - BACKUP POLICY
+                    - BACKUP SET
                     - CONTACT
                     - CORTEX EXTENSION
                     - CORTEX SEARCH SERVICE
@@ -374,8 +377,6 @@ spec:
                     - SERVICE
                     - SESSION POLICY
                     - SNAPSHOT
-                    - SNAPSHOT POLICY
-                    - SNAPSHOT SET
                     - STAGE
                     - STORAGE LIFECYCLE POLICY
                     - STREAM
@@ -485,6 +486,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -521,8 +524,6 @@ spec:
                         - SEQUENCES
                         - SERVICES
                         - SESSION POLICIES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - SNAPSHOTS
                         - STAGES
                         - STREAMLITS

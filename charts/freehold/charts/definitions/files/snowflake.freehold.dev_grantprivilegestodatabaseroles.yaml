@@ -163,8 +163,9 @@ spec:
               allPrivileges:
                 type: boolean
                 description: Grants every privilege that this Freehold release knows for the object type. Alternative to privileges.
-                  Each is granted, checked for drift and revoked separately, and later releases may add more. Not supported
-                  for the account, stages or tags.
+                  Each is granted, checked for drift and revoked separately, and later releases may add more. Its removal
+                  also revokes the privileges that this release does not know, but never OWNERSHIP. Not supported for the
+                  account, stages or tags.
               withGrantOption:
                 type: boolean
                 description: Allows the grantee to grant the privileges to other roles. Removing it revokes the grant option,
@@ -310,6 +311,8 @@ spec:
                     - APPLICATION SERVICE
                     - ARTIFACT REPOSITORY
                     - AUTHENTICATION POLICY
+                    - BACKUP POLICY
+                    - BACKUP SET
                     - CONTACT
                     - CORTEX EXTENSION
                     - CORTEX SEARCH SERVICE
@@ -352,8 +355,6 @@ spec:
                     - SERVICE
                     - SESSION POLICY
                     - SNAPSHOT
-                    - SNAPSHOT POLICY
-                    - SNAPSHOT SET
                     - STAGE
                     - STORAGE LIFECYCLE POLICY
                     - STREAM
@@ -463,6 +464,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -499,8 +502,6 @@ spec:
                         - SEQUENCES
                         - SERVICES
                         - SESSION POLICIES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - SNAPSHOTS
                         - STAGES
                         - STREAMLITS
@@ -576,6 +577,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -607,8 +610,6 @@ spec:
                         - SEMANTIC VIEWS
                         - SEQUENCES
                         - SERVICES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - STAGES
                         - STREAMLITS
                         - STREAMS
@@ -683,6 +684,8 @@ spec:
                         - APPLICATION SERVICES
                         - ARTIFACT REPOSITORIES
                         - AUTHENTICATION POLICIES
+                        - BACKUP POLICIES
+                        - BACKUP SETS
                         - CONTACTS
                         - CORTEX EXTENSIONS
                         - CORTEX SEARCH SERVICES
@@ -714,8 +717,6 @@ spec:
                         - SEMANTIC VIEWS
                         - SEQUENCES
                         - SERVICES
-                        - SNAPSHOT POLICIES
-                        - SNAPSHOT SETS
                         - STAGES
                         - STREAMLITS
                         - STREAMS

@@ -517,6 +517,8 @@ spec:
                       - APPLICATION SERVICE
                       - ARTIFACT REPOSITORY
                       - AUTHENTICATION POLICY
+                      - BACKUP POLICY
+                      - BACKUP SET
                       - COMPUTE POOL
                       - CONNECTION
                       - CONTACT
@@ -566,8 +568,6 @@ spec:
                       - SERVICE
                       - SESSION POLICY
                       - SNAPSHOT
-                      - SNAPSHOT POLICY
-                      - SNAPSHOT SET
                       - SNOWFLAKE INTELLIGENCE
                       - STAGE
                       - STORAGE LIFECYCLE POLICY

@@ -61,6 +61,19 @@ async def test_adoption_with_own_credentials_does_not_count_for_a_shared_provide
     assert statement.startswith(edit.statement)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("second_login", [{}, OWN], ids=["shared", "own"])
+async def test_second_rule_does_not_take_over_an_adoption_with_own_credentials(
+    account: SharedAccount, second_login: Spec
+) -> None:
+    first = await account.create(sales(GRANT), {**USAGE, **OWN})
+    entry = {"roleName": "SALES_READER", "warehouses": [{"name": "W", "privileges": ["USAGE"]}]}
+    await account.reconcile(second := account.put(sales("RoleAccess"), {**entry, **second_login}))
+    await account.reconcile(account.delete(first))
+    await account.reconcile(account.delete(account.put(second, entry)))
+    assert [row["name"] for row in account.sql("SHOW GRANTS TO ROLE SALES_READER")] == ["W"]
+
+
 async def test_public_schema_of_another_namespace_is_not_adopted_implicitly(account: SharedAccount) -> None:
     account.allow(allowedObjects=sales_objects(DATABASE=["D"]))
     await account.create(finance("Database"), {"name": "D", **access("createIn")})

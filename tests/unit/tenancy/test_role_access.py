@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from freehold.admission.result import Outcome
-from tests.harness.fakes.grants.spellings import future_reads
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS, future_reads
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales, sales_objects
 
 pytestmark = pytest.mark.slow
@@ -219,7 +219,7 @@ async def test_adoption_of_a_fully_granted_pattern_needs_the_consent_of_each_mat
     for each in ("ALL", "FUTURE") if pattern == "SALES.*" else ("ALL",):
         account.sql(f"GRANT USAGE ON {each} SCHEMAS IN DATABASE SALES TO ROLE SALES_READER")
     if adopts_later:
-        assert await account.reconcile(account.put(ACCESS, spec)) == []
+        assert await account.reconcile(account.put(ACCESS, spec | FAIL_IF_EXISTS)) == []
         assert account.sync_error(ACCESS).startswith("ResourceAlreadyExists")
     await account.create(finance("Schema"), private)
     assert await account.reconcile(account.put(ACCESS, {**spec, **adopt}), ACCESS) == []

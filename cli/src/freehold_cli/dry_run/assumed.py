@@ -21,7 +21,16 @@ from freehold.base.identity import Identity
 from freehold.catalog import reservations
 from freehold.catalog.resolve import Provider, Resolved, resolve, resolve_provider
 from freehold.claims.confirmation import Token, with_entries_used
-from freehold.claims.model import Claim, ClaimSpec, GrantRecord, Holder, ObservedMembership, Proof, new_claim
+from freehold.claims.model import (
+    Claim,
+    ClaimSpec,
+    ClonePeriod,
+    GrantRecord,
+    Holder,
+    ObservedMembership,
+    Proof,
+    new_claim,
+)
 from freehold.claims.renames import previous_identity
 from freehold.kube.conditions import build_condition, is_current
 from freehold.kube.errors import AlreadyExists
@@ -32,7 +41,7 @@ from freehold.snowflake.grants.object_scope import parse_bulk_ownership
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Query
 from freehold.snowflake.model.observation import NO_TIMESTAMP, Depth, Observation
-from freehold.snowflake.model.spec import without_clone_source
+from freehold.snowflake.model.spec import clone_source, without_clone_source
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.planner.decide_deletion import check_drop_limit
 from freehold.snowflake.planner.diff import compared_detail_queries, required_detail_queries
@@ -81,7 +90,7 @@ async def assume_applied(deps: Dependencies, resource: Object) -> Object:
     identities = () if policies.observe_only else resolved.identities or ()
     origin: Literal["created", "adopted"] = "adopted" if policies.adoption_policy == "adopt" else "created"
     role = spec.use_role or provider.role or ""
-    time = await _account_time(deps, resource) if kind.is_grant_rule else deps.now
+    time = await _account_time(deps, resource) if kind.is_grant_rule or clone_source(spec) else deps.now
     proof = Proof(origin=origin, role=role, time=time, provider=f"{provider.namespace}/{provider.name}")
     claims = [_with_proof(new_claim(each, account.name, holder).spec, resource, proof) for each in identities]
     reserved = reservations.declared_by(kind, spec, identities)
@@ -126,6 +135,9 @@ def _with_proof(claim: ClaimSpec, resource: Object, proof: Proof) -> ClaimSpec:
     if kind.has_bindings:
         # The time of an attachment's proof would end all tokens. Only that of the resource itself is used.
         fields["time"] = NO_TIMESTAMP
+    if clone_source(spec) and proof.origin == "created":
+        # The time of the CREATE is not known, so all that the clone has now counts as a copy.
+        fields["cloned"] = ClonePeriod(since=NO_TIMESTAMP, until=proof.time)
     claim = claim.with_lifecycle(
         proof=claim.new_ownership(NO_TIMESTAMP, None, **fields), confirmed_at=token and token.issued
     )
@@ -252,7 +264,7 @@ async def _replace_proof(deps: Dependencies, claim: Claim, state: Observation | 
         await deps.store.delete(claim)
         return
     value_hash = hashes.observed_value_hash(KINDS[claim.spec.holder.kind], state)
-    fields = {name: getattr(assumed, name) for name in Proof.model_fields}
+    fields = {name: getattr(assumed, name) for name in (*Proof.model_fields, "cloned")}
     proof = claim.spec.new_ownership(state.created_on, value_hash, **fields)
     await deps.store.replace(claim, claim.spec.with_lifecycle(proof=proof))
 

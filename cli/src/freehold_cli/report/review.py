@@ -304,17 +304,24 @@ def _drift(snapshot: Snapshot) -> Finding:
 
 def _undeclared(snapshot: Snapshot) -> Finding:
     rows = Rows()
+    in_clones = 0
     for principal in sorted(snapshot.graph.principals):
         grants = [each for each in snapshot.graph.grants_to(principal) if not why_left_alone(each, {}, ())]
-        undeclared = [each for each in grants if not snapshot.resources_of(each)]
+        without_resource = [listed for listed in grants if not snapshot.resources_of(listed)]
+        undeclared = [listed for listed in without_resource if not snapshot.is_in_clone(listed)]
+        in_clones += len(without_resource) - len(undeclared)
         if undeclared and principal.type != "ACCOUNT":
             roles = _list(role for each in undeclared if (role := each.granted_role))
             privileges = len(undeclared) - len(roles.principals)
-            rows.append((principal, principal.type.lower(), roles, str(privileges), str(len(grants) - len(undeclared))))
+            declared = len(grants) - len(without_resource)
+            rows.append((principal, principal.type.lower(), roles, str(privileges), str(declared)))
+    description = "No resource in the cluster declares these grants. Ownership and built-in grants are left out."
+    if in_clones:
+        description += f" Managed clones have {pluralize(in_clones, 'further grant')}."
     return Finding(
         "undeclared-grants",
         "Grantees with undeclared grants",
-        "No resource in the cluster declares these grants. Ownership and built-in grants are left out.",
+        description,
         ("Grantee", "Type", "Undeclared roles", "Undeclared privileges", "Declared grants"),
         rows,
     )

@@ -102,6 +102,7 @@ class Snapshot:
             directly to users. That is a limit and not a gap, because no harmless grant would close it.
         has_cluster: The claims of a cluster were read. If False, the declarations and the drift are not known.
         declared: The resources that declare a grant, by its grantee and the grant. See `resources_of`.
+        clones: The sorted names of the databases and schemas that resources have cloned, and still manage.
         incomplete: A sentence for everything that the login could not see or read. Empty for a complete snapshot.
         unread: The sorted topics that these sentences are about.
         limits: A sentence for everything that even a complete snapshot lacks.
@@ -119,6 +120,7 @@ class Snapshot:
     lacks_user_privileges: bool = False
     has_cluster: bool = False
     declared: Mapping[tuple[Principal, Grant], tuple[Key, ...]] = field(default_factory=dict)
+    clones: tuple[tuple[str, ...], ...] = ()
     drift: tuple[Drift, ...] = ()
     incomplete: tuple[str, ...] = ()
     unread: tuple[Topic, ...] = ()
@@ -127,6 +129,10 @@ class Snapshot:
     def resources_of(self, listed: ListedGrant) -> tuple[Key, ...]:
         """Return the resources that declare a grant of the graph."""
         return self.declared.get((listed.grantee, listed.grant), ())
+
+    def is_in_clone(self, listed: ListedGrant) -> bool:
+        """Return True for a grant inside a managed clone. It does not count as undeclared."""
+        return any(listed.grant.is_cloned_with(clone) for clone in self.clones)
 
 
 def build_graph(

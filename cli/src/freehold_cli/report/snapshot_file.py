@@ -75,6 +75,7 @@ class _Document(Model):
     has_cluster: bool
     limits: tuple[str, ...]
     changes: dict[str, Any] | None = None
+    clones: tuple[tuple[str, ...], ...] = ()
     drift: tuple[Drift, ...]
     users: tuple[User, ...]
     roles: tuple[Securable, ...]

@@ -39,6 +39,7 @@ from freehold.snowflake.grants.entries import Inventory, Parts, Selector
 from freehold.snowflake.grants.expiration import declared_until
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant, Grantee
 from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.model.spec import SnowflakeSpec, is_observe_only
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.instances import is_grantee, trace_rule
@@ -296,7 +297,7 @@ class ClusterRules:
     async def find_owned(self, names: Collection[TypedName], objects: Objects) -> frozenset[TypedName]:
         """Return those of the objects that belong to the planning resource's namespace, by a claim or a container's."""
         owners = OwnerLookup(self.get, self.account, self.resource.namespace)
-        is_current = partial(_is_current, objects)
+        is_current = partial(is_current_claim, objects)
         owned = set[TypedName]()
         for object_type, name in names:
             action = replace(_grant_on(namespace_class_of(object_type), name.parts), arguments=name.arguments)
@@ -464,14 +465,15 @@ async def _is_refused_by_owner(owners: OwnerLookup, objects: Objects, touched: T
     If a table is dropped and another team creates one with the same name, the old claim must not give access to it.
     """
     answer = await owners.ask(touched)
-    is_current = partial(_is_current, objects)
+    is_current = partial(is_current_claim, objects)
     return answer.consent is Consent.REFUSED or await owners.find_outdated(touched, is_current) is not None
 
 
-async def _is_current(objects: Objects, claim: ClaimSpec) -> bool:
+async def is_current_claim(objects: Objects, claim: ClaimSpec) -> bool:
     """Return False if the object with the claimed name is listed, but not with the creation time in the proof."""
     identity = claim.identity.identity
-    if not isinstance(identity.name, Name):
+    # A plan without a cluster assumes proofs, which have no time until their objects are read.
+    if not isinstance(identity.name, Name) or (claim.ownership and claim.ownership.created_on == NO_TIMESTAMP):
         return True
     listed_types = {
         object_type

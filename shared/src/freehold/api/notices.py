@@ -22,6 +22,7 @@ NOTICE_REASONS = (
     Reason.MEMBER_NOT_FOUND,
     Reason.GRANTED_AT_RESYNC,
     Reason.PRIVILEGE_NOT_SUPPORTED,
+    Reason.GRANTS_IN_CLONES,
 )
 """The reasons of notices, in the order of the status. Those that can mean more access than intended come first."""
 

@@ -96,6 +96,9 @@ class Reason(StrEnum):
     NOT_DECLARED = "NotDeclared"
     """The role has privileges or members that no resource declares. Remedy: Declare them, or set `spec.undeclared` to
     `Revoke` or `Ignore`."""
+    GRANTS_IN_CLONES = "GrantsInClones"
+    """The role has grants inside managed clones, which no resource declares. Remedy: None. They end when the clone is
+    dropped."""
     LISTING_INCOMPLETE = "ListingIncomplete"
     """SHOW COLUMNS or a listing of keys failed for a schema or reached 10,000 rows, so each resync reads its tables one
     by one. Or SHOW GRANTS is cut, times out or is refused for a grantee, so its grants are read by object. Remedy:

@@ -28,6 +28,7 @@ from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.reconciler import DEFINITIONS, FrozenReflector, build_dependencies, with_caches
 
 ADOPT: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+FAIL_IF_EXISTS: dict[str, Any] = {"managementPolicies": {"adoptionPolicy": "fail-if-exists"}}
 CORRECT: dict[str, Any] = {"managementPolicies": {"driftPolicy": "correct"}}
 
 ACCOUNT_STATEMENTS = (

@@ -26,7 +26,7 @@ from tests.reliability.chaos.templates import COLUMNS, MASKING_POLICY, SCHEMA, U
 
 _GRANT = KINDS["GrantPrivilegesToAccountRole"]
 _FIRST, _SECOND, *_ = UNMANAGED_TABLES
-_ADOPT = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+_FAIL_IF_EXISTS = {"managementPolicies": {"adoptionPolicy": "fail-if-exists"}}
 
 # --- Grants on unmanaged tables ---
 
@@ -55,7 +55,7 @@ async def _grant(case: CrashCase, resource: str, on: Mapping[str, Any], *privile
 
 async def _grant_in_schema(case: CrashCase, scope: str = "all", *privileges: str, adopt: bool = True) -> None:
     on = {scope: {"objectTypePlural": "TABLES", "inSchema": f"{case.parts[0]}.{SCHEMA}"}}
-    await _grant(case, scope, on, *privileges, **(_ADOPT if adopt else {}))
+    await _grant(case, scope, on, *privileges, **({} if adopt else _FAIL_IF_EXISTS))
 
 
 async def _grant_on_table(case: CrashCase, database: str) -> None:
@@ -89,7 +89,7 @@ async def _delete_everything(case: CrashCase) -> None:
 
 async def _apply_access(case: CrashCase, level: str = "Read", *, adopt: bool = True) -> None:
     entry = {"name": f"{case.parts[0]}.{SCHEMA}*", "level": level, "types": ["TABLE", "VIEW"]}
-    spec = {"roleName": f"{case.token}_R", "schemas": [entry], **(_ADOPT if adopt else {})}
+    spec = {"roleName": f"{case.token}_R", "schemas": [entry], **({} if adopt else _FAIL_IF_EXISTS)}
     await case.apply_resource("access", KINDS["RoleAccess"], spec)
 
 

@@ -17,6 +17,7 @@ PARTLY_DENIED = {
     "databaseRoleRef": {"name": "sales-reader"},
     "onDatabase": "SALES",
     "privileges": ["MODIFY", "MONITOR"],
+    "managementPolicies": {"adoptionPolicy": "fail-if-exists"},
 }
 
 

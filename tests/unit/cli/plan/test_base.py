@@ -381,6 +381,35 @@ async def test_restored_user_needs_adoption_and_approval_without_a_cluster(estat
     assert Risk.GAINS_ACCESS in Review(planned).unknowns[0].risks
 
 
+@pytest.mark.parametrize("has_cluster", [True, False])
+@pytest.mark.parametrize(("granted", "action"), [("READER", PlanAction.ADOPT), ("UNMANAGED", PlanAction.DENY)])
+async def test_existing_grant_is_adopted_only_by_the_owner_of_its_role_if_adoption_is_not_allowed(
+    estate: Estate, has_cluster: bool, granted: str, action: PlanAction
+) -> None:
+    for statement in ("CREATE ROLE UNMANAGED", "CREATE ROLE LEAD", f"GRANT ROLE {granted} TO ROLE LEAD"):
+        estate.sql(statement, "R")
+    estate.apply_provider_config(allowedOperations=["KeepAccess"])
+    config = manifest("ProviderConfig", "default", account="O-A", user="U", role="R", allowedOperations=["KeepAccess"])
+    base = BASE if has_cluster else [*BASE, config]
+    assignment = manifest("AccountRoleAssignment", "lead", roleName=granted, toRole="LEAD")
+    planned = await plan([*base, assignment], base, estate if has_cluster else None)
+    (entry,) = (entry for entry in planned.entries if entry.resource.name == "lead")
+    assert (entry.action, entry.statements) == (action, ())
+    assert any("adopted 1 existing grant" in note for note in entry.notes) == (action is PlanAction.ADOPT)
+
+
+@pytest.mark.parametrize("has_cluster", [True, False])
+async def test_copies_in_a_clone_are_counted_and_not_revoked(estate: Estate, has_cluster: bool) -> None:
+    clone = manifest("Database", "preview", name="PREVIEW", cloneFrom={"name": "D"})
+    estate.apply("Database", "preview", clone["spec"])
+    await estate.settle()
+    role = edited(ROLE, undeclared={"privileges": "Revoke"})
+    planned = await plan(changed(clone, role), changed(clone), estate if has_cluster else None)
+    (entry,) = (entry for entry in planned.entries if entry.resource.kind == "AccountRole")
+    assert entry.statements == ()
+    assert any("in 1 managed clone" in note for note in entry.notes)
+
+
 async def test_update_names_the_drift_that_it_leaves(estate: Estate) -> None:
     estate.sql("ALTER DATABASE D SET COMMENT = 'manual'", "R")
     database = edited(DATABASE, dataRetentionTimeInDays=0, managementPolicies={"driftPolicy": "detect-only"})

@@ -290,6 +290,20 @@ def test_cluster_adds_resources_and_drift() -> None:
     assert [each for each in rows(snapshot, "undeclared-grants") if each.startswith("J")] == ['JOE|user|"odd.role"|0|0']
 
 
+@pytest.mark.slow
+def test_grants_inside_a_managed_clone_are_only_counted() -> None:
+    estate = granted_used_account("GRANT CREATE DATABASE ON ACCOUNT TO ROLE R")
+    for statement in ("CREATE DATABASE SOURCE", "GRANT USAGE ON SCHEMA SOURCE.PUBLIC TO ROLE TEAM"):
+        estate.sql(statement, "R")
+    before = rows(read(estate, has_cluster=True), "undeclared-grants")
+    estate.apply("Database", "preview", {"name": "PREVIEW", "cloneFrom": {"name": "SOURCE"}})
+    asyncio.run(estate.settle())
+    snapshot = load_snapshot(dump_snapshot(read(estate, has_cluster=True)))
+    assert rows(snapshot, "undeclared-grants") == before
+    (finding,) = (finding for finding in review(snapshot) if finding.key == "undeclared-grants")
+    assert finding.description.endswith("Managed clones have 1 further grant.")
+
+
 FORBIDDEN = Forbidden(403, "Forbidden", "no access")
 
 

@@ -241,7 +241,9 @@ class _Encoder:
             return _format_resources(resources)
         if listed.built_in:
             return "built-in"
-        return "no resource" if why_left_alone(listed, {}, ()) else "undeclared"
+        if why_left_alone(listed, {}, ()):
+            return "no resource"
+        return "in a managed clone" if self._snapshot.is_in_clone(listed) else "undeclared"
 
     # --- The overview ---
 

@@ -180,6 +180,11 @@ class GrantPlanner:
         typed = await find_classes((each.grant for each in found.steps), self.reader.observer.query)
         return replace(found, steps={each._replace(grant=typed.get(each.grant, each.grant)) for each in found.steps})
 
+    async def list_containers(self, names: Iterable[Parts], known: Objects) -> Objects:
+        """Add the listings that show the databases and schemas with these names."""
+        keys = {(CONTAINER_TYPES[len(name)], name[:-1]) for name in names}
+        return await self._load(known, lambda _: keys)
+
     async def _with_right_to_adopt(
         self, rules: Sequence[GrantRule], decisions: Sequence[Decision], objects: Objects, cluster: Cluster
     ) -> list[GrantRule]:
@@ -193,12 +198,8 @@ class GrantPlanner:
             if grant.parts
         }
         # The claim on a database or schema counts only while no other one has taken its name.
-        containers = {
-            (CONTAINER_TYPES[depth], name.parts[: depth - 1])
-            for _, name in names
-            for depth in range(1, len(name.parts))
-        }
-        owned = await cluster.find_owned(names, await self._load(objects, lambda _: containers))
+        containers = {name.parts[:depth] for _, name in names for depth in range(1, len(name.parts))}
+        owned = await cluster.find_owned(names, await self.list_containers(containers, objects))
         return [replace(rule, owned=owned) for rule in rules]
 
     def _with_clones(self, rule: GrantRule, account: Account) -> GrantRule:

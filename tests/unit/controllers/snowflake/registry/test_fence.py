@@ -21,6 +21,7 @@ from freehold_cli.doctor.installation import Installation
 from freehold_cli.main import app
 from freehold_cli.plan.output import PlanAction
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.fakes.reconciler import DEFINITIONS, build_dependencies
 from tests.harness.sample_manifests import (
     GATEWAY_INTEGRATION,
@@ -166,10 +167,10 @@ async def test_plan_shows_the_fence(old: Cluster) -> None:
     assert (entry.action, entry.statements) == (PlanAction.DENY, ())
 
 
-async def test_grant_of_a_resource_from_after_the_takeover_is_not_adopted(old: Cluster) -> None:
+async def test_grant_of_a_resource_from_after_the_takeover_is_not_restored(old: Cluster) -> None:
     new = old.other()
     await new.take_over(old)
-    await new.reconcile(new.apply(GRANT, "g", USAGE))
+    await new.reconcile(new.apply(GRANT, "g", USAGE | FAIL_IF_EXISTS))
     assert new.errors["g"].startswith("ResourceAlreadyExists")
 
 

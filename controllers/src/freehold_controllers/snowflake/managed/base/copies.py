@@ -30,9 +30,12 @@ _CLONABLE = [(kind.object_class, kind.scope.value) for kind in KINDS.values() if
 
 
 def _clone_claims(
-    deps: Dependencies, managed: ManagedResource, account: str, names: Iterable[Parts]
+    deps: Dependencies, managed: ManagedResource, account: str, names: Iterable[Parts], *, only_own: bool = True
 ) -> Iterator[ClaimSpec]:
-    """Yield and watch the namespace's claims on clones that are, or contain, one of the named objects."""
+    """Yield and watch the claims on clones that are, or contain, one of the named objects.
+
+    With `only_own`, those of other namespaces are left out.
+    """
     claims = deps.reflectors[CLAIM.kind].store
     candidates: set[tuple[str, Parts]] = set()
     for name in names:
@@ -41,7 +44,9 @@ def _clone_claims(
                 candidates.add((object_class, name[:depth]))
     for object_class, parts in sorted(candidates):
         cached = claims.get(("", Identity(account, object_class, Name(parts)).hash))
-        if cached is None or cached.spec["holder"]["namespace"] != managed.key.namespace or "released" in cached.spec:
+        if cached is None or "released" in cached.spec:
+            continue
+        if only_own and cached.spec["holder"]["namespace"] != managed.key.namespace:
             continue
         record = cached.spec.get("object", {})
         was_cloned = "cloned" in record.get("proof", {})
@@ -67,6 +72,14 @@ def find_clones(
             raise ReconcileError.waiting(Reason.DEPENDENCY_NOT_READY, message, waiting_for=waiting_for)
         periods[claim.identity.identity.parts] = claim.cloned
     return periods
+
+
+def find_cloned_containers(
+    deps: Dependencies, managed: ManagedResource, account: str, names: Iterable[Parts]
+) -> list[ClaimSpec]:
+    """Return the claims of all namespaces on the finished clones of databases and schemas that have these objects."""
+    schemas = {name[:2] for name in names}
+    return [claim for claim in _clone_claims(deps, managed, account, schemas, only_own=False) if claim.cloned]
 
 
 async def with_clones(

@@ -398,14 +398,14 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
             )
         self.report_notice(Reason.OWNERSHIP_NOT_VERIFIED, message)
 
-    def report_notice(self, reason: Reason, message: str) -> None:
+    def report_notice(self, reason: Reason, message: str, *, suppress_event: bool = False) -> None:
         """Set the notice with one of `NOTICE_REASONS`, and record an Event if it is new. An empty message removes it.
 
         If this is not called for a reason, its notice stays.
         """
         self._notices[reason] = message
         for notice in merge_notices((), {reason: message}):
-            if notice not in (self.stored.notices or ()):
+            if not suppress_event and notice not in (self.stored.notices or ()):
                 self.record_event(reason, message, type_="Warning")
 
     def report_undeclared_grants(self, reason: Reason, message: str, *, suppress_event: bool) -> None:

@@ -8,27 +8,30 @@ name in a spec, and counts the others.
 from __future__ import annotations
 
 import math
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
-from freehold.admission.grant_rules import ClusterRules, grantee_identity, rule_of
+from freehold.admission.grant_rules import ClusterRules, grantee_identity, is_current_claim, rule_of
 from freehold.api.blocked import Blocked
 from freehold.base.identity import Identity, Name
 from freehold.base.text import pluralize
-from freehold.claims.model import CLAIM, ClaimSpec
+from freehold.claims.model import CLAIM, ClaimSpec, ClonePeriod
 from freehold.claims.store import parse_claim
 from freehold.kube.objects import Object
 from freehold.snowflake.access.listed_grant import Principal, describe_direct_privileges, parse_grant_to
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold.snowflake.grants.grant import Grantee
+from freehold.snowflake.grants.entries import Parts
+from freehold.snowflake.grants.grant import Grant, Grantee
 from freehold.snowflake.grants.rows import show_grants_to
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import RoleSpec
 from freehold.snowflake.observer.grant_listings import GrantReader
 from freehold.snowflake.observer.grant_planner import GrantPlanner
 from freehold.snowflake.observer.observer import Observer
-from freehold.snowflake.planner.grants.undeclared import MayName, RoleGrants, Undeclared, check_drop
+from freehold.snowflake.planner.grants.listings import Objects
+from freehold.snowflake.planner.grants.undeclared import MayName, RoleGrants, Undeclared, check_drop, without_clones
 from freehold.snowflake.sql.query_tag import QueryTag
+from freehold_controllers.snowflake.managed.base import copies
 from freehold_controllers.snowflake.managed.base.client import ExternalClient
 from freehold_controllers.snowflake.managed.base.connector import VerifiedLogin
 from freehold_controllers.snowflake.managed.base.context import Dependencies, ManagedResource
@@ -121,7 +124,14 @@ class RoleSearch:
         While it is unchanged, so are the undeclared grants, and the search need not be repeated.
         """
         claims = self._cached_claims(listed) or ()
-        return listed.fingerprint(f"{claim.uid}/{claim.resource_version}" for claim in claims)
+        versions = [f"{claim.uid}/{claim.resource_version}" for claim in claims]
+        clones = self._clone_claims(grant for _, grant in listed.candidates)
+        return listed.fingerprint([*versions, *(claim.identity.fqn for claim in clones)])
+
+    def _clone_claims(self, grants: Iterable[Grant]) -> list[ClaimSpec]:
+        """Return the cached claims on the cloned databases and schemas that have the objects of some grants."""
+        names = (grant.parts for grant in grants)
+        return copies.find_cloned_containers(self.deps, self.managed, self.login.account.key, names)
 
     async def find(self, listed: RoleGrants, *, live: bool = False) -> Undeclared:
         """Return the undeclared grants. A cache that lags shows too many, so a REVOKE needs `live`."""
@@ -134,7 +144,18 @@ class RoleSearch:
             # A claim precedes its GRANT, so the claims are read after the grants.
             rules += await cluster.list_rules({step.grantee for step in found.steps}, only_bulk=False)
             found = await self._planner.find_undeclared(listed, rules, cluster, self.deps.now)
-        return found
+        return without_clones(found, listed, await self._find_clones(found), self.spec)
+
+    async def _find_clones(self, found: Undeclared) -> dict[Parts, ClonePeriod]:
+        """Return the managed clones that have undeclared grants. After a swap, the name of a clone means its source."""
+        claims = self._clone_claims(step.grant for step in found.steps)
+        claim_by_name = {claim.identity.identity.parts: claim for claim in claims}
+        objects = await self._planner.list_containers(claim_by_name, Objects())
+        clones = {}
+        for name, claim in claim_by_name.items():
+            if claim.cloned and await is_current_claim(objects, claim):
+                clones[name] = claim.cloned
+        return clones
 
     def _cached_claims(self, listed: RoleGrants) -> list[Object] | None:
         """Return the claims that may declare a listed grant, or None if the cache is incomplete.

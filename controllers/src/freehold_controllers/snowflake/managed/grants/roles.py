@@ -36,6 +36,7 @@ from freehold.snowflake.planner.grants.undeclared import (
     Revokes,
     RoleGrants,
     Undeclared,
+    format_clones_note,
     format_names_of,
     format_note,
     plan_revokes,
@@ -160,7 +161,11 @@ class _ObservedRole:
 
     async def report(self, undeclared: Undeclared, revokes: Revokes) -> None:
         """Set or clear the UndeclaredGrants condition. Just after an adoption it is expected, and causes no Event."""
-        note = format_note(undeclared, await self.search.name_filter(), revokes.next_time)
+        may_name = await self.search.name_filter()
+        # Each preview changes the count, and none needs an action.
+        clones_note = format_clones_note(undeclared, may_name)
+        self.ctx.writer.report_notice(Reason.GRANTS_IN_CLONES, clones_note, suppress_event=True)
+        note = format_note(undeclared, may_name, revokes.next_time)
         reason = Reason.LISTING_INCOMPLETE if undeclared.problem else Reason.NOT_DECLARED
         age = self._time_since_adoption()
         is_expected = age is not None and not (undeclared.problem or revokes.next_time)

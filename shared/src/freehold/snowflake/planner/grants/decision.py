@@ -27,8 +27,8 @@ on a type that the account's edition lacks.
 
 **An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
 the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Any other existing grant is a
-*conflict*, and the whole rule is not applied. A grant needs no adoption if a rule with a proof selects it, or if it
-came with a clone of the namespace.
+*conflict*, and the whole rule is not applied. A grant needs no adoption if it came with a clone of the namespace, or if
+a rule with a proof selects it. An adoption with the namespace's own ProviderConfig does not count for a shared one.
 
 **A future grant on a schema** (`futures.py`) disables those on its database there, for all roles. So it waits until
 each RoleAccess with future grants on the database has repeated them on the schema. If one of them would not be
@@ -58,7 +58,7 @@ The REVOKE waits while a rule of the same namespace that also selects the grant 
 a grant that Snowflake makes itself, or for the role with which a protected ProviderConfig logs in.
 
 Grants that no rule selects are left to their role, which revokes them only under `undeclared: Revoke`
-(`undeclared.py`).
+(`undeclared.py`). Those inside a managed clone are only counted.
 """
 
 from __future__ import annotations
@@ -199,7 +199,9 @@ def decide(rules: Sequence[GrantRule], others: Sequence[GrantRule], account: Acc
     """
     other_selections = [select(temporary.renew(rule, account.now), account) for rule in others]
     selections = [select(temporary.renew(rule, account.now), account) for rule in rules]
-    proven = _ProvenRules([selection for selection in (*selections, *other_selections) if selection.rule.record.proof])
+    with_proof = [selection for selection in (*selections, *other_selections) if selection.rule.record.proof]
+    namespaces = {rule.holder.namespace for rule in rules}
+    proven = _ProvenRules([found for found in with_proof if not _has_adopted_elsewhere(found.rule, namespaces, proof)])
 
     decisions = []
     for selection in selections:
@@ -247,6 +249,12 @@ class _ProvenRules:
         return {grant_to for selection in self.selections for grant_to in selection.grants}
 
     @cached_property
+    def adopted_grants(self) -> set[GrantTo]:
+        """The grants of the rules that have adopted. A rule that takes one over has adopted it too."""
+        adopting = (selection for selection in self.selections if _origin_of(selection.rule) == "adopted")
+        return {grant_to for selection in adopting for grant_to in selection.grants}
+
+    @cached_property
     def renamed(self) -> list[tuple[Selection, Recorded]]:
         """The grantees and exactly named objects that now have other names, each with the selection that follows it."""
         return [(selection, recorded) for selection in self.selections for recorded in selection.trace.renamed]
@@ -276,6 +284,24 @@ class _ProvenRules:
             return selection
         record = rule.record.model_copy(update={"created_on": self.initial_times(rule)})
         return select(replace(rule, record=record), account)
+
+
+def _origin_of(rule: GrantRule) -> str | None:
+    """Return the origin in the proof of a rule, or None if it has no proof."""
+    return rule.record.proof.origin if rule.record.proof else None
+
+
+def _has_adopted_elsewhere(rule: GrantRule, namespaces: Collection[str], proof: Proof) -> bool:
+    """Return True if a rule of the deciding namespace has adopted with its own login, and `proof` has a shared one.
+
+    Any role can adopt a grant that it sees. If a team does so with a weak role of its own, a second rule must not take
+    the grant over, and revoke it with the strong role of a ProviderConfig that does not allow adoption.
+    """
+    earlier = rule.record.proof
+    if earlier is None or earlier.origin != "adopted" or rule.holder.namespace not in namespaces:
+        return False
+    own = f"{rule.holder.namespace}/"
+    return (earlier.provider or "").startswith(own) and not (proof.provider or own).startswith(own)
 
 
 def _may_share_a_grant(rule: GrantRule, other: Selection) -> bool:
@@ -376,7 +402,8 @@ def _try_to_add_proof(decision: Decision, proven: _ProvenRules, account: Account
     if decision.conflicts or must_wait:
         return
     decision.adopted = unowned
-    origin = "adopted" if unowned else "created"
+    is_adoption = unowned or not proven.adopted_grants.isdisjoint(selection.grants)
+    origin = "adopted" if is_adoption else "created"
     decision.record = record.model_copy(update={"proof": proof.model_copy(update={"origin": origin})})
     selection.rule = replace(rule, record=decision.record)
     decision.selection = selection

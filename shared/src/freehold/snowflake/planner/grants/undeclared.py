@@ -6,14 +6,19 @@ that records who manages a rule or a role, and its *proof* says that Freehold ow
 **A grant is undeclared** (`find_undeclared`) if no claim of any namespace, in any state, selects it. Ownership and
 built-in grants never count. A row that is not recognized does, and so does a grant option that no rule has.
 
-**It is revoked** (`plan_revokes`) only under `undeclared: Revoke`, and only if the listings are complete, the claim of
-the role has a verified proof, and the grant was first seen ten minutes ago. A row that is not recognized never is.
+**A grant inside a managed clone** (`without_clones`) is only counted, because each clone of a database or schema copies
+all grants on its contents. Under `undeclared: Revoke`, one that somebody has made there later is undeclared.
+
+**An undeclared grant is revoked** (`plan_revokes`) only under `undeclared: Revoke`, and only if the listings are
+complete, the claim of the role has a verified proof, and the grant was first seen ten minutes ago. A row that is not
+recognized never is.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import cached_property
 
@@ -23,9 +28,9 @@ from freehold.api.reasons import Reason
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Name, digest
 from freehold.base.text import format_names, pluralize
-from freehold.claims.model import Claim, ObjectRecord
+from freehold.claims.model import Claim, ClonePeriod, ObjectRecord
 from freehold.snowflake.grants.entries import Parts
-from freehold.snowflake.grants.grant import Grant, Grantee
+from freehold.snowflake.grants.grant import CONTAINER_TYPES, Grant, Grantee
 from freehold.snowflake.grants.rows import is_system_grant
 from freehold.snowflake.model.observation import Row, normalize_type
 from freehold.snowflake.model.spec import RoleSpec
@@ -102,12 +107,16 @@ class RoleGrants:
 
 @dataclass(frozen=True)
 class Undeclared:
-    """The undeclared grants of a role: the steps that would remove them, and the rows that are not recognized."""
+    """The undeclared grants of a role: the steps that would remove them, and the rows that are not recognized.
+
+    `in_clones` has the number of further grants that no rule selects, by the name of the managed clone they are in.
+    """
 
     role: Grantee
     steps: Collection[Step] = ()
     unknown: Sequence[Row] = ()
     problem: str = ""
+    in_clones: Mapping[Parts, int] = field(default_factory=dict)
 
     @property
     def count(self) -> int:
@@ -119,14 +128,18 @@ class Undeclared:
             return set()
         revocable = set[Step]()
         for step in self.steps:
-            is_privilege = step.grantee == self.role
-            policy = spec.undeclared_privileges if is_privilege else spec.undeclared_members
             # REVOKE needs the class of an instance, and this type means that the class was not found.
             has_class = step.grant.type != INSTANCE
             is_spelled = step.grant.provided_role or is_valid_privilege(step.grant.privilege)
-            if policy == "Revoke" and has_class and is_spelled:
+            if self.is_asked_for(step, spec) and has_class and is_spelled:
                 revocable.add(step)
         return revocable
+
+    def is_asked_for(self, step: Step, spec: RoleSpec) -> bool:
+        """Return True if the role's `spec.undeclared` has Revoke for the privilege or the member of a step."""
+        is_privilege = step.grantee == self.role
+        policy = spec.undeclared_privileges if is_privilege else spec.undeclared_members
+        return policy == "Revoke"
 
 
 MayName = Callable[[str, Parts | None], bool]
@@ -162,6 +175,38 @@ def find_undeclared(listed: RoleGrants, rules: Iterable[GrantRule], account: Acc
             steps.add(Step(Action.REVOKE, grantee, grant, row.created_on))
     unknown = _rows_outside(imported_databases, listed.unknown_privileges)
     return Undeclared(listed.role, steps, (*unknown, *listed.unknown_members), listed.problem)
+
+
+def without_clones(
+    found: Undeclared, listed: RoleGrants, clones: Mapping[Parts, ClonePeriod], spec: RoleSpec
+) -> Undeclared:
+    """Move the grants inside the managed `clones` from the steps to the counts.
+
+    The copies in one preview would otherwise hide a real undeclared grant. USAGE on the clone itself is no copy, and
+    puts the copies into effect, so it stays undeclared. A clone may be in use for years, and `Revoke` must work there.
+    """
+    steps = set[Step]()
+    in_clones = Counter[Parts]()
+    for step in found.steps:
+        containers = (step.grant.parts[:depth] for depth in (2, 1))
+        clone = next((name for name in containers if name in clones and step.grant.is_cloned_with(name)), None)
+        if clone is None or (found.is_asked_for(step, spec) and _was_made_later(step, listed, clones[clone])):
+            steps.add(step)
+        else:
+            in_clones[clone] += 1
+    return replace(found, steps=steps, in_clones=in_clones)
+
+
+def _was_made_later(step: Step, listed: RoleGrants, period: ClonePeriod) -> bool:
+    """Return True if a grant in a clone is neither a copy, nor from a future grant, as on a table that dbt rebuilds."""
+    if step.created_on is None or step.created_on <= period.until:
+        return False
+    grant = step.grant
+    if grant.future or step.action is Action.REVOKE_OPTION:
+        return True
+    containers = (grant.parts[:depth] for depth in range(1, len(grant.parts)))
+    futures = (Grant(grant.privilege, grant.type, container, future=True) for container in containers)
+    return not any(listed.privileges.find(future) for future in futures)
 
 
 def _imported_databases(listed: RoleGrants, account: Account) -> set[Parts]:
@@ -262,6 +307,18 @@ def format_note(found: Undeclared, may_name: MayName, next_time: datetime | None
     if next_time:
         return f"{_describe(found, may_name)}. Declare them, or they are revoked from {next_time:%Y-%m-%dT%H:%M:%SZ}."
     return f"{_describe(found, may_name)}. Declare them, revoke them, or change spec.undeclared."
+
+
+def format_clones_note(found: Undeclared, may_name: MayName) -> str:
+    """Return the notice that counts the grants of a role inside managed clones, or an empty string."""
+    if not found.in_clones:
+        return ""
+    grants = pluralize(sum(found.in_clones.values()), "grant")
+    text = f"{found.role} has {grants} that no resource declares in {pluralize(len(found.in_clones), 'managed clone')}"
+    names = [str(Name(clone)) for clone in sorted(found.in_clones) if may_name(CONTAINER_TYPES[len(clone)], clone)]
+    if names:
+        text += f": {format_names(names)}"
+    return f"{text}. A clone has copies of the grants of its source, which end when it is dropped."
 
 
 def check_drop(found: Undeclared, may_name: MayName) -> Blocked | None:

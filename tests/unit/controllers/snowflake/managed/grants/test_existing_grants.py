@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.tenants.memory_tenant import MemoryTenant
 
 ASSIGNMENT = {"roleName": "READER", "toRole": "LEAD"}
@@ -40,7 +41,7 @@ def schema_privileges(tenant: MemoryTenant) -> set[str]:
 async def test_preexisting_grant_is_not_modified(tenant: MemoryTenant) -> None:
     tenant.sql("GRANT ROLE READER TO ROLE LEAD")
     before = tenant.sequence
-    assignment = tenant.apply("AccountRoleAssignment", "a", ASSIGNMENT)
+    assignment = tenant.apply("AccountRoleAssignment", "a", ASSIGNMENT | FAIL_IF_EXISTS)
     assert "adoptionPolicy" in await tenant.expect_reason(assignment, "ResourceAlreadyExists")
     await tenant.expect_deleted(tenant.delete(assignment))
     assert not tenant.sent("(GRANT|REVOKE) ", since=before)
@@ -49,8 +50,7 @@ async def test_preexisting_grant_is_not_modified(tenant: MemoryTenant) -> None:
 
 async def test_adopted_grant_is_revoked_on_deletion(tenant: MemoryTenant) -> None:
     tenant.sql("GRANT ROLE READER TO ROLE LEAD")
-    spec = {**ASSIGNMENT, "managementPolicies": {"adoptionPolicy": "adopt"}}
-    assignment = await tenant.create("AccountRoleAssignment", "a", spec)
+    assignment = await tenant.create("AccountRoleAssignment", "a", ASSIGNMENT)
     await tenant.expect_deleted(tenant.delete(assignment))
     assert "LEAD" not in grantees(tenant)
 
@@ -76,7 +76,7 @@ async def test_each_privilege_is_granted_and_revoked_separately(tenant: MemoryTe
 async def test_conflicting_privilege_does_not_block_others(tenant: MemoryTenant) -> None:
     await create_schema(tenant)
     tenant.sql(f"GRANT MONITOR ON SCHEMA {SCHEMA} TO ROLE READER")
-    grant = tenant.apply(GRANT, "g", {**ON_SCHEMA, "privileges": ["MONITOR", "USAGE", "MODIFY"]})
+    grant = tenant.apply(GRANT, "g", {**ON_SCHEMA, "privileges": ["MONITOR", "USAGE", "MODIFY"], **FAIL_IF_EXISTS})
     assert "MONITOR" in await tenant.expect_reason(grant, "ResourceAlreadyExists")
     assert schema_privileges(tenant) == {"MONITOR", "USAGE", "MODIFY"}
 

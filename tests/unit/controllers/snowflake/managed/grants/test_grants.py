@@ -13,6 +13,7 @@ from freehold.snowflake.client.errors import OutcomeUnknown, SnowflakeError
 from freehold.snowflake.model.observation import Row
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from tests.harness.fakes.estate import Estate, crashed_estates
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.fakes.reconciler import build_dependencies
 
 KIND = "GrantPrivilegesToAccountRole"
@@ -52,7 +53,7 @@ async def test_foreign_grant_that_is_newer_than_a_shared_listing_is_not_owned(ri
         return rows
 
     observer = rig.declare("READ", managementPolicies={"observeOnly": True})
-    key = rig.apply(KIND, "y", rig.stored(observer)["spec"] | {"managementPolicies": {}})
+    key = rig.apply(KIND, "y", rig.stored(observer)["spec"] | FAIL_IF_EXISTS)
     rig.rewrite_rows = grant_after_the_listing
     assert await rig.reconcile(observer, key, not_before=0) == []
     assert rig.sync_error(key).startswith("ResourceAlreadyExists")
@@ -73,7 +74,7 @@ async def after_failed_read(request: pytest.FixtureRequest, rig: StageRig) -> Ke
         return rows
 
     rig.rewrite_rows = fail
-    key = rig.declare("READ")
+    key = rig.declare("READ", **FAIL_IF_EXISTS)
     assert await rig.reconcile(key) == []
     assert rig.sync_error(key)
     rig.rewrite_rows = lambda _text, rows: rows

@@ -8,6 +8,7 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.observer import object_listings
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.permissions import limited
 
@@ -65,10 +66,10 @@ async def test_objects_have_no_claims(rig: ReconcilerRig, granted: Key) -> None:
 
 async def test_foreign_grant_needs_adoption_and_is_then_revoked(rig: ReconcilerRig) -> None:
     rig.sql(*grants("A"))
-    assert await rig.reconcile(key := rig.apply(KIND, "all", READS)) == []
+    assert await rig.reconcile(key := rig.apply(KIND, "all", READS | FAIL_IF_EXISTS)) == []
     assert rig.sync_error(key).startswith("ResourceAlreadyExists")
     assert await rig.reconcile(rig.delete(key)) == []
-    key = rig.apply(KIND, "all", READS | ADOPT)
+    key = rig.apply(KIND, "all", READS)
     assert (await rig.reconcile(key), rig.sync_error(key)) == (grants("B"), "")
     assert await rig.reconcile(rig.delete(key)) == [REVOKE_ALL]
 

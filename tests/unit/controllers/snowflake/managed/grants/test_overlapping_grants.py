@@ -10,6 +10,7 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import OutcomeUnknown
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -38,9 +39,9 @@ def rig() -> ReconcilerRig:
 
 
 def declare(rig: ReconcilerRig, target: str, **spec: Any) -> Key:
-    return rig.apply(
-        KIND, target, {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": TARGETS[target], **spec}
-    )
+    """Apply a grant. By default it adopts nothing, so it fails if a grant of another rule looks unmanaged."""
+    grant = {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": TARGETS[target]}
+    return rig.apply(KIND, target, {**grant, **FAIL_IF_EXISTS, **spec})
 
 
 async def apply(rig: ReconcilerRig, target: str, **spec: Any) -> Key:

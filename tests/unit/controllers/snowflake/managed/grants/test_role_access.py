@@ -20,7 +20,7 @@ from freehold_controllers.snowflake.managed.grants.removed_rules import MAX_WAIT
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
 from freehold_devstack.snowflake.engine.seed import Edition, SeedAccount
 from tests.harness.fakes.estate import Estate, crashed_estates
-from tests.harness.fakes.grants.spellings import future_reads
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS, future_reads
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.harness.permissions import limited
 from tests.reliability.model.resync.controller import started
@@ -75,7 +75,7 @@ class AccessRig(Estate):
         return key
 
     async def expect_conflict(self, spec: dict[str, Any]) -> Key:
-        await self.reconcile(key := self.access(spec))
+        await self.reconcile(key := self.access(spec | FAIL_IF_EXISTS))
         assert self.sync_error(key).startswith("ResourceAlreadyExists")
         return key
 

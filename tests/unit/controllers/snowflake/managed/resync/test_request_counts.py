@@ -10,6 +10,7 @@ import pytest
 
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Key
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.fakes.reconciler import CrashPoint, ProcessCrashed
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 
@@ -31,7 +32,7 @@ def rig() -> ReconcilerRig:
 def apply_grant(rig: ReconcilerRig, table: str) -> Key:
     rig.sql(f"CREATE TABLE D.PUBLIC.{table} (A INT)", "R")
     on = {"objectType": "TABLE", "objectName": f"D.PUBLIC.{table}"}
-    spec = {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": on}
+    spec = {"accountRole": "READER", "privileges": ["SELECT"], "onSchemaObject": on, **FAIL_IF_EXISTS}
     return rig.apply("GrantPrivilegesToAccountRole", table.lower(), spec)
 
 

@@ -12,7 +12,7 @@ from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.errors import STATEMENT_TIMED_OUT, OutcomeUnknown, SnowflakeError
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.estate import crashed_estates
-from tests.harness.fakes.grants.spellings import AccessEstate
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS, AccessEstate
 from tests.harness.permissions import ALLOW_EVERYTHING
 
 pytestmark = pytest.mark.slow
@@ -126,7 +126,8 @@ async def test_plan_shows_the_copied_grants_that_usage_on_the_clone_opens(rig: A
 async def test_later_objects_and_grants_are_neither_taken_over_nor_dropped(rig: AccessEstate) -> None:
     key = await rig.create("Database", "pr", CLONE)
     rig.run("CREATE TABLE PR.S.B (N INT)", "GRANT SELECT ON TABLE PR.S.A TO ROLE READER")
-    children = [rig.apply("Table", "b", {**TABLE, "name": "B"}), rig.apply("GrantPrivilegesToAccountRole", "g", GRANT)]
+    grant = rig.apply("GrantPrivilegesToAccountRole", "g", {**GRANT, **FAIL_IF_EXISTS})
+    children = [rig.apply("Table", "b", {**TABLE, "name": "B"}), grant]
     assert (await rig.settle(), {*map(rig.not_ready_reason, children)}) == ([], {"ResourceAlreadyExists"})
     await rig.remove(*children)
     assert await rig.settle([rig.delete(key)]) == []
@@ -412,6 +413,59 @@ async def test_clone_keeps_its_copy_of_a_grant_that_is_revoked_on_the_source(rig
     await rig.create("Database", "pr", CLONE)
     await rig.remove(key)
     assert rig.grants() == {"SELECT PR.S.A"}
+
+
+async def clone_with_role(rig: AccessEstate, **fields: Any) -> Key:
+    """Clone a database on which a RoleAccess grants to the role NEW, and return the resource of that role."""
+    role = await rig.create("AccountRole", "role", {"name": "NEW", **fields})
+    await rig.create("RoleAccess", "access", {"roleName": "NEW", "schemas": [{"name": "D.S", "level": "Read"}]})
+    await rig.create("Database", "pr", CLONE)
+    return role
+
+
+async def test_grants_inside_a_clone_are_one_notice_and_hide_no_undeclared_grant(rig: AccessEstate) -> None:
+    role = await clone_with_role(rig)
+    rig.warnings.clear()
+    await rig.reconcile(role)
+    copies = len([grant for grant in rig.grants("ROLE NEW") if " PR." in grant])
+    assert f"has {copies} grants that no resource declares in 1 managed clone: PR." in rig.notice(
+        role, "GrantsInClones"
+    )
+    assert (rig.condition(role, "UndeclaredGrants"), rig.warnings) == ("", [])
+    rig.run("GRANT USAGE ON DATABASE PR TO ROLE NEW", "CREATE TABLE PR.S.BUILT (N INT)")
+    await rig.reconcile(role)
+    assert "has 1 grant that no resource declares: USAGE ON DATABASE PR." in rig.condition(role, "UndeclaredGrants")
+    assert rig.stored(role)["status"]["showOutput"]["undeclared"] == 1
+    await rig.remove(force(rig, rig.key("pr")))
+    await rig.reconcile(role)
+    assert rig.notice(role, "GrantsInClones") == ""
+
+
+async def test_revoke_leaves_the_copies_in_a_clone_and_revokes_a_later_grant(rig: AccessEstate) -> None:
+    role = await clone_with_role(rig, undeclared={"privileges": "Revoke"})
+    rig.advance(minutes=1)
+    rig.run("CREATE TABLE PR.S.BUILT (N INT)", "GRANT INSERT ON TABLE PR.S.A TO ROLE NEW")
+    await rig.reconcile(role)
+    rig.advance(minutes=11)
+    assert plain(await rig.reconcile(role)) == ["REVOKE INSERT ON TABLE PR.S.A FROM ROLE NEW"]
+
+
+async def test_grants_inside_a_clone_do_not_block_the_drop_of_a_role(rig: AccessEstate) -> None:
+    role = await clone_with_role(rig, **DELETE)
+    await rig.remove(rig.key("access"))
+    assert plain(await rig.remove(role)) == ["DROP ROLE NEW"]
+
+
+@pytest.mark.parametrize("cause", ["orphaned", "swapped"])
+async def test_grants_are_undeclared_if_the_name_is_no_managed_clone(rig: AccessEstate, cause: str) -> None:
+    role = await clone_with_role(rig)
+    if cause == "orphaned":
+        await rig.remove(rig.edit(rig.key("pr"), deletionPolicy="Orphan"))
+    else:
+        rig.run("CREATE DATABASE E CLONE D", "ALTER DATABASE PR SWAP WITH E", "DROP DATABASE E")
+    await rig.reconcile(role)
+    assert rig.notice(role, "GrantsInClones") == ""
+    assert " PR.S" in rig.condition(role, "UndeclaredGrants")
 
 
 async def test_existing_object_is_never_replaced_or_counted_as_a_clone(rig: AccessEstate) -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.settings import ConnectionSettings
-from tests.harness.fakes.grants.spellings import ADOPT, SPELLINGS, AccessEstate, Spelling, spellings
+from tests.harness.fakes.grants.spellings import ADOPT, FAIL_IF_EXISTS, SPELLINGS, AccessEstate, Spelling, spellings
 from tests.harness.permissions import ALLOW_EVERYTHING
 
 NAMED = [
@@ -189,7 +189,7 @@ async def test_resource_that_takes_the_claim_owns_no_grant_made_by_hand(rig: Acc
     rig.apply_provider_config(**ALLOW_EVERYTHING)
     await leave_claim(rig, spelling)
     rig.run("CREATE TABLE D.S.A (N INT)", spelling.grant_statement)
-    await rig.settle([other := rig.apply_in_other_namespace(spelling.kind, spelling.spec)])
+    await rig.settle([other := rig.apply_in_other_namespace(spelling.kind, {**spelling.spec, **FAIL_IF_EXISTS})])
     assert rig.not_ready_reason(other) == "ResourceAlreadyExists"
     assert (await rig.remove(other), rig.grants()) == ([], {"SELECT D.S.A"})
 

@@ -9,7 +9,7 @@ import pytest
 from freehold.kube.objects import Key
 from tests.harness.fakes.grants.effective_access import commit
 from tests.harness.fakes.grants.granted_account import run_cli
-from tests.harness.fakes.grants.spellings import ADOPT, CORRECT, AccessEstate, Spelling
+from tests.harness.fakes.grants.spellings import ADOPT, CORRECT, FAIL_IF_EXISTS, AccessEstate, Spelling
 from tests.unit.cli.importing.access.test_read_access import read as import_access
 from tests.unit.cli.report.test_snapshot import read as read_snapshot
 
@@ -52,9 +52,9 @@ def _providers(rig: AccessEstate) -> None:
 @pytest.mark.slow
 async def test_grant_is_adopted_restored_and_revoked(rig: AccessEstate, spelling: Spelling) -> None:
     rig.run(spelling.grant_statement)
-    key = rig.apply(spelling.kind, "x", spelling.spec)
+    key = rig.apply(spelling.kind, "x", {**spelling.spec, **FAIL_IF_EXISTS})
     assert (await rig.settle([key]), rig.not_ready_reason(key)) == ([], "ResourceAlreadyExists")
-    assert await rig.settle([rig.edit(key, **ADOPT)]) == []
+    assert (await rig.settle([rig.edit(key, managementPolicies=None)]), rig.not_ready_reason(key)) == ([], "")
     await rig.settle([rig.edit(key, **CORRECT)])
     rig.run(f"REVOKE {spelling.granted} FROM {spelling.grantee}")
     await rig.settle([key])

@@ -69,8 +69,8 @@ async def test_second_rule_does_not_take_over_an_adoption_with_own_credentials(
     first = await account.create(sales(GRANT), {**USAGE, **OWN})
     entry = {"roleName": "SALES_READER", "warehouses": [{"name": "W", "privileges": ["USAGE"]}]}
     await account.reconcile(second := account.put(sales("RoleAccess"), {**entry, **second_login}))
-    await account.reconcile(account.delete(first))
-    await account.reconcile(account.delete(account.put(second, entry)))
+    await account.reconcile(account.delete(account.put(first, {**USAGE, **OWN, "deletionPolicy": "Orphan"})))
+    assert await account.reconcile(account.delete(account.put(second, entry))) == []
     assert [row["name"] for row in account.sql("SHOW GRANTS TO ROLE SALES_READER")] == ["W"]
 
 

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import TypeVar
 
-from freehold.admission.grant_rules import is_current_claim
 from freehold.claims.model import Claim
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import ApiError
@@ -40,11 +39,9 @@ async def with_declarations(snapshot: Snapshot, login: Login, account: AccountGr
         console.warning(limit)
         return replace(snapshot, limits=(limit, *snapshot.limits))
     coverage, grants = Coverage(claims), snapshot.graph.grants
-    objects = await account.objects(grants, by_database=False)
-    inventory = objects.inventory
-    cloned = (claim.spec for claim in claims if claim.spec.held and claim.spec.cloned)
-    containers = [claim for claim in cloned if claim.identity.identity.is_container]
-    clones = [claim.identity.identity.parts for claim in containers if await is_current_claim(objects, claim)]
+    inventory = (await account.objects(grants, by_database=False)).inventory
+    cloned = (claim.spec.identity.identity for claim in claims if claim.spec.held and claim.spec.cloned)
+    clones = [identity.parts for identity in cloned if identity.is_container]
 
     def find(listed: ListedGrant) -> tuple[Key, ...]:
         return tuple(each.resource_key for each in coverage.holders(listed, inventory))

@@ -389,7 +389,8 @@ async def test_existing_grant_is_adopted_only_by_the_owner_of_its_role_if_adopti
     for statement in ("CREATE ROLE UNMANAGED", "CREATE ROLE LEAD", f"GRANT ROLE {granted} TO ROLE LEAD"):
         estate.sql(statement, "R")
     estate.apply_provider_config(allowedOperations=["KeepAccess"])
-    config = manifest("ProviderConfig", "default", account="O-A", user="U", role="R", allowedOperations=["KeepAccess"])
+    login = {"user": "U", "authenticationType": "KeyPair", "credentials": {"secretRef": {"name": "s", "key": "k"}}}
+    config = manifest("ProviderConfig", "default", account="O-A", **login, allowedOperations=["KeepAccess"])
     base = BASE if has_cluster else [*BASE, config]
     assignment = manifest("AccountRoleAssignment", "lead", roleName=granted, toRole="LEAD")
     planned = await plan([*base, assignment], base, estate if has_cluster else None)

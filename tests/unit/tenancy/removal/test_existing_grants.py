@@ -81,8 +81,10 @@ async def test_tenant_cannot_revoke_a_grant_by_declaring_and_removing_it(account
 
 
 async def test_owner_of_the_grantee_does_not_adopt(account: SharedAccount) -> None:
-    await account.create(sales("AccountRole"), {"name": "TEAM"})
+    role = await account.create(sales("AccountRole"), {"name": "TEAM"})
     account.sql("GRANT ROLE SALES_READER TO ROLE TEAM")
+    await account.reconcile(role)
+    assert "it needs the operation Adopt" in str(account.stored(role)["status"]["conditions"])
     await expect_conflict(account, sales("AccountRoleAssignment"), {"roleName": "SALES_READER", "toRole": "TEAM"})
 
 

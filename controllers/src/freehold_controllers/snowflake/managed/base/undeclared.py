@@ -188,6 +188,10 @@ class RoleSearch:
             claims.append(claim)
         return claims if cache.complete else None
 
+    async def may_adopt(self) -> bool:
+        """Return True if the namespace may declare any existing grant, and not only those on its own objects."""
+        return await self._cluster.may_adopt()
+
     async def name_filter(self) -> MayName:
         """Return the test for whether a message may name an object. It must not reveal those of other teams."""
         return await self._cluster.name_filter()

@@ -165,7 +165,7 @@ class _ObservedRole:
         # Each preview changes the count, and none needs an action.
         clones_note = format_clones_note(undeclared, may_name)
         self.ctx.writer.report_notice(Reason.GRANTS_IN_CLONES, clones_note, suppress_event=True)
-        note = format_note(undeclared, may_name, revokes.next_time)
+        note = format_note(undeclared, may_name, revokes.next_time, may_adopt=await self.search.may_adopt())
         reason = Reason.LISTING_INCOMPLETE if undeclared.problem else Reason.NOT_DECLARED
         age = self._time_since_adoption()
         is_expected = age is not None and not (undeclared.problem or revokes.next_time)

@@ -295,18 +295,23 @@ def _time_of_late_holder(claim: Claim) -> datetime | None:
 # --- Messages ---
 
 
-def format_note(found: Undeclared, may_name: MayName, next_time: datetime | None = None) -> str:
+def format_note(found: Undeclared, may_name: MayName, next_time: datetime | None, *, may_adopt: bool) -> str:
     """Return the message about the undeclared grants of a role, or an empty string.
 
-    `next_time` is the time at which Freehold starts to revoke them, or None if it does not.
+    `next_time` is the time at which Freehold starts to revoke them, or None if it does not. Unless the namespace
+    `may_adopt`, declaring a privilege on an object of somebody else would only lead to a conflict.
     """
     if not (found.count or found.problem):
         return ""
     if found.problem:
         return f"{_describe(found, may_name)}. None is revoked."
+    remedy = "Declare them, revoke them, or change spec.undeclared."
     if next_time:
-        return f"{_describe(found, may_name)}. Declare them, or they are revoked from {next_time:%Y-%m-%dT%H:%M:%SZ}."
-    return f"{_describe(found, may_name)}. Declare them, revoke them, or change spec.undeclared."
+        remedy = f"Declare them, or they are revoked from {next_time:%Y-%m-%dT%H:%M:%SZ}."
+    has_privileges = any(step.grantee == found.role for step in found.steps)
+    if has_privileges and not may_adopt:
+        remedy += " To declare one on a role or object that this namespace does not own, it needs the operation Adopt."
+    return f"{_describe(found, may_name)}. {remedy}"
 
 
 def format_clones_note(found: Undeclared, may_name: MayName) -> str:

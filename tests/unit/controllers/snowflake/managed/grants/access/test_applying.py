@@ -72,17 +72,6 @@ async def test_undeclared_grant_is_in_sync_once_it_is_declared(rig: AccessEstate
     assert (rig.not_ready_reason(key), rig.condition(role, "UndeclaredGrants")) == ("", "")
 
 
-@pytest.mark.slow
-async def test_existing_future_ownership_is_in_sync_and_revoked_on_removal(rig: AccessEstate) -> None:
-    rig.run("GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
-    key = rig.apply(
-        "RoleAccess", "x", {"roleName": "READER", "futureOwnership": [{"schema": "D.S", "types": ["TABLE"]}]}
-    )
-    assert (await rig.settle(), rig.not_ready_reason(key)) == ([], "")
-    await rig.remove(key)
-    assert rig.grants() == set()
-
-
 @spellings(without=["future"])
 async def test_existing_grant_stays_with_fail_if_exists(rig: AccessEstate, spelling: Spelling) -> None:
     rig.run(spelling.grant_statement)

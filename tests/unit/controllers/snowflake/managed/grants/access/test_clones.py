@@ -435,7 +435,7 @@ async def test_grants_inside_a_clone_are_one_notice_and_hide_no_undeclared_grant
     rig.run("GRANT USAGE ON DATABASE PR TO ROLE NEW", "CREATE TABLE PR.S.BUILT (N INT)")
     await rig.reconcile(role)
     assert "has 1 grant that no resource declares: USAGE ON DATABASE PR." in rig.condition(role, "UndeclaredGrants")
-    assert rig.stored(role)["status"]["showOutput"]["undeclared"] == 1
+    assert rig.stored(role)["status"]["showOutput"]["undeclared"] == "1"
     await rig.remove(force(rig, rig.key("pr")))
     await rig.reconcile(role)
     assert rig.notice(role, "GrantsInClones") == ""

@@ -50,10 +50,13 @@ async def test_deletion_leaves_no_future_grant_and_no_claim(rig: AccessRig) -> N
     assert (rig.grants(), rig.claim_specs) == (set(), [])
 
 
-async def test_existing_future_ownership_needs_adoption(rig: AccessRig) -> None:
+async def test_existing_future_ownership_is_adopted_unless_the_policy_forbids_it(rig: AccessRig) -> None:
     rig.sql("GRANT OWNERSHIP ON FUTURE TABLES IN SCHEMA D.S TO ROLE READER")
     await rig.expect_conflict(owns("TABLE"))
-    assert (await rig.reconcile(rig.access(owns("TABLE") | ADOPT)), rig.errors) == ([], {})
+    key = rig.access(owns("TABLE"))
+    assert (await rig.reconcile(key), rig.errors) == ([], {})
+    await rig.reconcile(rig.delete(key))
+    assert rig.grants() == set()
 
 
 async def test_future_ownership_of_another_role_is_not_taken(rig: AccessRig) -> None:

@@ -119,3 +119,15 @@ async def test_conflict_ends_when_the_administrator_allows_adoption(account: Sha
     assert account.sync_error(key).startswith("ResourceAlreadyExists")
     account.allow(allowedObjects=LISTS, allowedOperations=["Adopt"])
     assert (await account.reconcile(key), account.sync_error(key)) == ([], "")
+
+
+@pytest.mark.parametrize("until", ["2001-01-01T00:00:00Z", "2099-01-01T00:00:00Z", None])
+async def test_expired_membership_is_no_way_around_the_conflict(account: SharedAccount, until: str | None) -> None:
+    account.allow(allowedObjects=sales_objects(USER=["JO"]))
+    account.sql("CREATE USER JO", role="R")
+    account.sql("GRANT ROLE SALES_READER TO USER JO")
+    spec = {"roleName": "SALES_READER", "toUser": "JO"}
+    key = await account.create(sales("AccountRoleAssignment"), {**spec, "until": "2000-01-01T00:00:00Z"})
+    assert await account.reconcile(account.put(key, {**spec, "until": until} if until else spec)) == []
+    assert await account.reconcile(account.delete(key)) == []
+    assert [row["role"] for row in account.sql("SHOW GRANTS TO USER JO")] == ["SALES_READER"]

@@ -8,7 +8,7 @@ from functools import cache, partial
 from itertools import groupby
 
 from freehold.base.identifiers import qualified_as_needed
-from freehold.base.text import format_names, pluralize
+from freehold.base.text import format_names, format_time, pluralize
 from freehold.snowflake.access.graph import AccessGraph, Container, Privilege, describe_container
 from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal
 from freehold.snowflake.grants.grant import Grant
@@ -46,6 +46,7 @@ class TreeBuilder:
             node.children += self._privileges(privileges, partial(_reach_remarks, reach))
             for listed, role in ((each, each.granted_role) for each in grants if each.granted_role):
                 child = node.add(Node(str(role), self._source(listed), principal=role, is_repeated=role in seen))
+                child.remarks += _expiration(listed)
                 if role not in seen:
                     seen.add(role)
                     queue.append((role, child))
@@ -93,6 +94,7 @@ class TreeBuilder:
             for listed in heirs.members_of(grantee):
                 member = node.add(_grantee(listed.grantee, remarks))
                 member.source = self._source(listed)
+                member.remarks += _expiration(listed)
                 queue.append((listed.grantee, member))
 
     def _add_container_grants(self, root: Node, title: str, grants: Sequence[ListedGrant]) -> None:
@@ -120,6 +122,12 @@ class TreeBuilder:
 def _grantee(principal: Principal, remarks: Callable[[Principal], Remarks]) -> Node:
     name = f"{principal} (every user and role)" if principal == PUBLIC else str(principal)
     return Node(name, remarks=remarks(principal), principal=principal)
+
+
+def _expiration(membership: ListedGrant) -> Remarks:
+    if membership.expires_on is None:
+        return ()
+    return (Styled(f"until {format_time(membership.expires_on)}", "cyan"),)
 
 
 def _unusable(missing: Sequence[Container]) -> Remarks:

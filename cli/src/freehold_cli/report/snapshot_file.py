@@ -40,17 +40,18 @@ class _Grant:
     recognized: bool = True
     grantor: str = ""
     created_on: datetime | None = None
+    expires_on: AwareDatetime | None = None
     resources: tuple[Key, ...] = ()
 
     @classmethod
     def of(cls, listed: ListedGrant, resources: tuple[Key, ...]) -> _Grant:
         flags = listed.grant_option, listed.built_in, listed.recognized
-        return cls(*listed.grant, *flags, listed.grantor, listed.created_on, resources)
+        return cls(*listed.grant, *flags, listed.grantor, listed.created_on, listed.expires_on, resources)
 
     def held_by(self, grantee: Principal) -> ListedGrant:
         grant = Grant(self.privilege, self.type, self.parts, self.future, self.arguments)
         flags = self.grant_option, self.built_in, self.recognized
-        return ListedGrant(grantee, grant, *flags, self.grantor, self.created_on)
+        return ListedGrant(grantee, grant, *flags, self.grantor, self.created_on, self.expires_on)
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import IntEnum
 
@@ -18,6 +18,8 @@ from freehold.catalog.registry import DECLARED_KINDS
 from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
+from freehold.snowflake.grants.expiration import declared_expirations
+from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeStatus
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common import status
@@ -135,6 +137,7 @@ class ResourceState:
         account: ORGANIZATION.ACCOUNT of a Snowflake object, or "" before its first successful reconcile.
         container: The database or schema that it declares.
         missing_container: The one that it gives by name, and that does not exist.
+        expirations: The time at which each temporary member loses its role.
     """
 
     key: Key
@@ -150,6 +153,7 @@ class ResourceState:
     account: str = ""
     container: Container | None = None
     missing_container: Container | None = None
+    expirations: Mapping[str, datetime] = field(default_factory=dict)
 
 
 def domain_of(kind: str) -> Domain:
@@ -188,7 +192,17 @@ def state_of(resource: Object) -> ResourceState:
         account=account if isinstance(account, str) else "",
         container=_container(resource, _OWN_NAME_FIELDS.get(resource.kind, ())),
         missing_container=_find_missing_container(resource, waiting_for),
+        expirations=_find_expirations(resource),
     )
+
+
+def _find_expirations(resource: Object) -> Mapping[str, datetime]:
+    """Return the `until` of each temporary member. An invalid spec has a condition, and no expirations."""
+    kind = KINDS.get(resource.kind)
+    if kind and kind.is_grant_rule and not resource.deleting:
+        with suppress(InvalidName):
+            return declared_expirations(resource.spec)
+    return {}
 
 
 def _find_blockers(resource: Object, current: Mapping[str, Condition]) -> list[Symptom]:

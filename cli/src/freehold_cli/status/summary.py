@@ -7,14 +7,14 @@ Resources with the same message share a cause, and causes with the same reason f
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from freehold.api.common import NOT_FOUND
 from freehold.api.reasons import Reason
 from freehold.api.resource import Domain
-from freehold.base.text import format_age
+from freehold.base.text import format_age, format_time
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.status.leases import describe_outage
@@ -22,7 +22,10 @@ from freehold_cli.status.remedies import find_remedy
 from freehold_cli.status.state import LOCKOUT_KEPT, NOT_RECONCILED, ResourceState, Severity, Symptom, domain_of
 
 NO_CONTROLLER, NOT_READABLE = "NoController", "DependencyNotReadable"
+EXPIRES_SOON = "ExpiresSoon"
 """Reasons that no controller reports. Their remedies are in docs/operations/status.md."""
+
+_EXPIRATION_NOTICE = timedelta(days=1)
 
 _CONSEQUENCES = frozenset({Reason.DEPENDENCY_NOT_READY, Reason.PROTECTION_UNVERIFIED})
 """Reasons that often follow from another error, although the status names no resource."""
@@ -113,7 +116,8 @@ def summarize(estate: Estate, now: datetime) -> Summary:
     counts = defaultdict[str, Counter[str]](Counter)
     for state in sorted(estate.resources, key=_listing_order):
         causes = roots.find(state)
-        for root in (*causes, *roots.find_pauses(state), *(_Root(state.key, each) for each in state.symptoms)):
+        symptoms = (*state.symptoms, *_find_expiring(state, now))
+        for root in (*causes, *roots.find_pauses(state), *(_Root(state.key, symptom) for symptom in symptoms)):
             problems.add(root, state.key)
         row = counts[state.key.namespace]
         row[_column(state, causes)] += 1
@@ -127,6 +131,13 @@ def summarize(estate: Estate, now: datetime) -> Summary:
     worst = ("failing", "deleting", "drifted", "undeclared", "pending", "paused")
     rows = sorted(counts.items(), key=lambda item: ([-item[1][each] for each in worst], item[0]))
     return Summary(columns, dict(rows), problems.in_order(), estate.leases is not None, estate.incomplete)
+
+
+def _find_expiring(state: ResourceState, now: datetime) -> Iterator[Symptom]:
+    """Yield a notice for each membership of a resource that expires within a day."""
+    for user, until in state.expirations.items():
+        if now < until <= now + _EXPIRATION_NOTICE:
+            yield Symptom(Severity.NOTICE, EXPIRES_SOON, f"the membership of {user} expires at {format_time(until)}")
 
 
 def _listing_order(state: ResourceState) -> tuple[bool, str, str, str]:

@@ -18,7 +18,7 @@ from freehold_cli.status.command import watch_summaries
 from freehold_cli.status.output import Screen, render
 from freehold_cli.status.remedies import REMEDIES
 from freehold_cli.status.state import TIME_LIMITS, TYPES, ResourceState, Severity, Symptom, state_of
-from freehold_cli.status.summary import NO_CONTROLLER, NOT_READABLE, Estate, summarize
+from freehold_cli.status.summary import EXPIRES_SOON, NO_CONTROLLER, NOT_READABLE, Estate, summarize
 from tests.harness.fakes.clock import START_TIME
 from tests.unit.cli.cluster import CliCluster
 
@@ -239,7 +239,9 @@ def test_hundreds_of_namespaces_and_problems_fit_one_screen(screen: Screen) -> N
 
 
 def test_reasons_in_the_code_have_documented_remedies() -> None:
-    assert {*TIME_LIMITS, NO_CONTROLLER, NOT_READABLE} <= {reason for page in REMEDIES.values() for reason in page}
+    assert {*TIME_LIMITS, NO_CONTROLLER, NOT_READABLE, EXPIRES_SOON} <= {
+        reason for page in REMEDIES.values() for reason in page
+    }
 
 
 async def test_watch_survives_a_disconnect_without_listing_again(

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
 
+from freehold.base.text import format_time
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.grants.entries import Entry, is_pattern
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grant
@@ -90,7 +91,10 @@ def role_resources(
         existing: The number of RoleAccess resources that the role has. New ones get other names.
     """
     single, privileges = [], []
+    until_by_user = {}
     for each in grants:
+        if each.expires_on:
+            until_by_user[each.grantee.parts[0]] = format_time(each.expires_on)
         if each.grantee != role:
             single.append(Entry(role.parts, each.grantee.type, each.grantee.parts, privileges=(MEMBER,)))
         elif each.grant.is_membership or each.grant.provided_role or each.grant.privilege == OWNERSHIP:
@@ -100,7 +104,7 @@ def role_resources(
     folded = fold(role.parts, privileges, objects, implied)
     entries = sorted((*single, *folded.entries), key=_entry_order)
     for number, start in enumerate(range(0, len(entries), MAX_ENTRIES), start=existing + 1):
-        spec = imported_spec(role.parts, entries[start : start + MAX_ENTRIES])
+        spec = imported_spec(role.parts, entries[start : start + MAX_ENTRIES], until_by_user)
         name = role.parts if number == 1 else (*role.parts, str(number))
         yield ImportedResource(ROLE_ACCESS.name, name, spec, group=role_group(*role.parts))
     yield from other_resources(ListedGrant(role, each) for each in folded.remaining)
@@ -124,6 +128,8 @@ def other_resources(grants: Iterable[ListedGrant]) -> Iterator[ImportedResource]
         spec: dict[str, object] = {declared.grantees[grantee.type]: spec_name(grantee.parts), **declared.fields(found)}
         if listed.grant_option:
             spec["withGrantOption"] = True
+        if listed.expires_on:
+            spec["until"] = format_time(listed.expires_on)
         role = grantee.parts if grantee.is_role else grant.parts
         if grantee.type in _GROUPS:
             group = (_GROUPS[grantee.type], *grantee.parts)

@@ -145,7 +145,8 @@ class ChangedGrants:
         for grantee, grants in self.changes.by_grantee.items():
             for grant, state in grants.items():
                 if state:
-                    self._record_new_grant(ListedGrant(Principal(*grantee), state.grant, state.grant_option))
+                    granted = ListedGrant(Principal(*grantee), state.grant, state.grant_option, expires_on=state.until)
+                    self._record_new_grant(granted)
                 elif not (ObjectName.of(grant).is_new or ObjectName(*grantee).is_new):
                     self._revoked.append(ListedGrant(Principal(*grantee), grant))
         self.changed += self._revoked

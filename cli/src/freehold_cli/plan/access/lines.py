@@ -3,7 +3,7 @@
 A line has a *subject*, which is a *principal*: a user, a role, a share or an account. There are three sorts of lines:
 
 - An *effect* names access that is gained or lost: `ANALYST reads SHOP.PAYROLL: 9 tables`.
-- A *cause* names the reason: `ALICE joins ANALYST`, `ALICE is disabled`.
+- A *cause* names the reason: `ALICE joins ANALYST`, `JO gains ONCALL until ...`, `ALICE is disabled`.
 - A *remark* explains why a grant changes less than it seems to: `ALICE leaves ANALYST, but still reads ...`.
 """
 
@@ -11,13 +11,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
+from datetime import datetime
 from functools import cache
 from typing import NamedTuple
 
-from freehold.base.text import format_names
+from freehold.base.text import format_names, format_time
 from freehold.snowflake.access.comparison import AddedGrant, Privileges, find_additions
 from freehold.snowflake.access.graph import AccessGraph, Container, Principals, describe_container
 from freehold.snowflake.access.listed_grant import PUBLIC, Principal, describe_direct_privileges
+from freehold.snowflake.grants.expiration import is_later
 from freehold_cli.dry_run.changes import ObjectName
 from freehold_cli.plan.access.phrases import Phrase, Rank, Verb, describe
 from freehold_cli.plan.output import AccessChange, Risk
@@ -62,6 +64,8 @@ def build_lines(
     lines.add_differences(lacking=before, having=after, affected=affected, risk=Risk.GAINS_ACCESS)
     lines.add_differences(lacking=after, having=before, affected=affected, risk=Risk.LOSES_ACCESS)
     for principal in affected - new:
+        for line in _compare_expirations(principal, before, after):
+            lines.add(principal, line, users={principal})
         was_disabled = principal in before.disabled
         is_disabled = principal in after.disabled
         if is_disabled and not was_disabled:
@@ -70,6 +74,22 @@ def build_lines(
         elif was_disabled and not is_disabled:
             lines.add(principal, _Line(Risk.GAINS_ACCESS, _CAUSE_RANK, "is enabled again"), users={principal})
     return lines.to_sorted_changes()
+
+
+def _compare_expirations(member: Principal, before: AccessGraph, after: AccessGraph) -> Iterator[_Line]:
+    """Yield a line for each membership that stays, and lasts longer or less long than before."""
+    for role in set(before.roles_of(member)).intersection(after.roles_of(member)):
+        old = before.expiration_of(member, role)
+        new = after.expiration_of(member, role)
+        change = f"{_format_duration(new)} instead of {_format_duration(old)}"
+        if is_later(new, old):
+            yield _Line(Risk.GAINS_ACCESS, _CAUSE_RANK, f"gains {role.name} {change}")
+        elif is_later(old, new):
+            yield _Line(Risk.LOSES_ACCESS, _CAUSE_RANK, f"keeps {role.name} only {change}")
+
+
+def _format_duration(expiration: datetime | None) -> str:
+    return f"until {format_time(expiration)}" if expiration else "permanently"
 
 
 class _LineCollector:
@@ -113,7 +133,8 @@ class _LineCollector:
         later member has USAGE through another role.
         """
         is_gain = risk is Risk.GAINS_ACCESS
-        cause = _describe_cause(grant.role, is_gain=is_gain)
+        expiration = graph.expiration_of(grant.principal, grant.role) if grant.role else None
+        cause = _describe_cause(grant.role, expiration, is_gain=is_gain)
         users = frozenset({grant.principal} if grant.principal.type == "USER" else ())
         if grant.role and grant.is_effective:
             self.add(grant.principal, _Line(risk, _CAUSE_RANK, cause), users)
@@ -200,10 +221,12 @@ def _describe_disabled(user: Principal, graph: AccessGraph) -> str:
     return "is disabled"
 
 
-def _describe_cause(role: Principal | None, *, is_gain: bool) -> str:
+def _describe_cause(role: Principal | None, expiration: datetime | None, *, is_gain: bool) -> str:
     """Return a text such as `joins ANALYST`. `role` is None if privileges are granted or revoked directly."""
     if role is None:
         return "gets a grant" if is_gain else "loses a grant"
+    if is_gain and expiration:
+        return f"gains {role.name} {_format_duration(expiration)}"
     verb = "joins" if is_gain else "leaves"
     return f"{verb} {_format_principal(role)}"
 

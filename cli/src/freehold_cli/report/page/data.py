@@ -143,7 +143,7 @@ class _Encoder:
             **self._details(listed),
             "disabled": principal in self._graph.disabled,
             "hasPublic": has_public(principal),
-            "members": sorted((self._principals[each.grantee], self._texts[self._source(each)]) for each in members),
+            "members": sorted(map(self._membership, members)),
         }
 
     def _object(self, target: _Object) -> _Json:
@@ -231,6 +231,11 @@ class _Encoder:
             encoded = self._principals[listed.grantee], self._texts[privilege], self._texts[self._source(listed)]
             index = self._encoded[listed, on_container] = self._grants[encoded]
         return index
+
+    def _membership(self, listed: ListedGrant) -> tuple[int, ...]:
+        """Return the member and the source of a membership, followed by its end if it is temporary."""
+        until = [self._texts[_format_time(listed.expires_on)]] if listed.expires_on else []
+        return self._principals[listed.grantee], self._texts[self._source(listed)], *until
 
     def _source(self, listed: ListedGrant) -> str:
         """Return the resources that declare a grant, or the reason that there are none. Empty without a cluster."""

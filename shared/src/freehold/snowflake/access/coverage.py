@@ -72,7 +72,7 @@ class Coverage:
         grantee = None if grant.privilege == OWNERSHIP else listed.grantee
         for depth in range(len(grant.parts) + 1):
             for selector, claim in self._selectors.get((grantee, grant.parts[:depth]), ()):
-                if selector.selects(grant, inventory):
+                if selector.selects(grant, inventory) and not _is_after_expiration(listed, claim):
                     yield selector, claim
 
 
@@ -87,6 +87,12 @@ def _parse_claim(claim: ClaimSpec) -> tuple[Grantee | None, Iterable[Selector]]:
         # Each transferred object has a claim of its own.
         return None, [each for each in selectors_on(OWNERSHIP, bindings.parse_ownership(name)) if not each.is_pattern]
     return None, ()
+
+
+def _is_after_expiration(listed: ListedGrant, claim: ClaimSpec) -> bool:
+    """Return True if a membership was granted after the rule of a claim had expired."""
+    until = claim.grant.until if claim.grant else None
+    return until is not None and listed.created_on is not None and listed.created_on >= until
 
 
 def _is_later(listed: ListedGrant, claim: ClaimSpec) -> bool:

@@ -16,6 +16,7 @@ from __future__ import annotations
 
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import datetime
 from typing import NamedTuple
 
 from freehold.base.identifiers import qualified_as_needed
@@ -118,6 +119,7 @@ class AccessGraph:
         self._by_container = defaultdict[tuple[str, Container], list[ListedGrant]](list)
         self._members = defaultdict[Principal, list[ListedGrant]](list)
         self._roles = defaultdict[Principal, list[Principal]](list)
+        self._expirations: dict[tuple[Principal, Principal], datetime | None] = {}
         for held in self.grants:
             grant = held.grant
             self._by_grantee[held.grantee].append(held)
@@ -125,6 +127,7 @@ class AccessGraph:
             if role := held.granted_role:
                 self._members[role].append(held)
                 self._roles[held.grantee].append(role)
+                self._expirations[held.grantee, role] = held.expires_on
             elif grant.future and not grant.is_inherited:
                 self._futures[grant.type, grant.parts].append(held)
             elif grant.type in CONTAINER_TYPES:
@@ -147,6 +150,10 @@ class AccessGraph:
     def members_of(self, role: Principal) -> Sequence[ListedGrant]:
         """Return the grants of a role."""
         return self._members.get(role, ())
+
+    def expiration_of(self, member: Principal, role: Principal) -> datetime | None:
+        """Return the end of a temporary membership. Return None for a permanent one, and if there is none."""
+        return self._expirations.get((member, role))
 
     def inherited(self, grantees: Iterable[Principal]) -> set[Principal]:
         """Return the grantees and all roles below them, without the implicit grants of PUBLIC."""

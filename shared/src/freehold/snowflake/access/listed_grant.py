@@ -8,7 +8,8 @@ from typing import NamedTuple
 
 from freehold.base.identifiers import display_name, printed_forms, unquote, with_arguments
 from freehold.base.identity import Name
-from freehold.base.text import pluralize
+from freehold.base.text import format_time, pluralize
+from freehold.snowflake.grants.expiration import expires_on, longest
 from freehold.snowflake.grants.grant import (
     OWNERSHIP,
     ROLE_TYPES,
@@ -60,6 +61,7 @@ class ListedGrant(NamedTuple):
     Attributes:
         built_in: Snowflake made the grant, and it cannot be revoked.
         recognized: If False, the type and the only name part of `grant` are the text of the row.
+        expires_on: The end of a user's temporary membership, or None.
     """
 
     grantee: Principal
@@ -69,6 +71,7 @@ class ListedGrant(NamedTuple):
     recognized: bool = True
     grantor: str = ""
     created_on: datetime | None = None
+    expires_on: datetime | None = None
 
     @property
     def granted_role(self) -> Principal | None:
@@ -120,11 +123,13 @@ class ListedGrant(NamedTuple):
 
     def to_json(self) -> dict[str, object]:
         """Return the fields for the output of the CLI."""
+        expiration = {"expiresOn": format_time(self.expires_on)} if self.expires_on else {}
         return {
             "privilege": self.grant.privilege,
             "on": {"type": self.object_type, "name": self.object_name},
             "to": self.grantee.to_json(),
             "grantOption": self.grant_option,
+            **expiration,
         }
 
     def __str__(self) -> str:
@@ -207,6 +212,7 @@ def _from_row(grantee: Principal, grant: Grant, row: Row, *, recognized: bool = 
         recognized,
         unquote(str(grantor)) if grantor else "",
         created_on if isinstance(created_on, datetime) else None,
+        expires_on(row),
     )
 
 
@@ -218,7 +224,8 @@ def merge(grants: Iterable[ListedGrant]) -> list[ListedGrant]:
         first = merged.setdefault(key, each)
         if first is not each:
             grant_option, built_in = first.grant_option or each.grant_option, first.built_in or each.built_in
-            merged[key] = first._replace(grant_option=grant_option, built_in=built_in)
+            expiration = longest((first.expires_on, each.expires_on))
+            merged[key] = first._replace(grant_option=grant_option, built_in=built_in, expires_on=expiration)
     return list(merged.values())
 
 

@@ -71,5 +71,15 @@ def declared_until(spec: Mapping[str, Any], grantee: Grantee) -> datetime | None
     return None if text is None else parse_until(text)
 
 
+def declared_expirations(spec: Mapping[str, Any]) -> dict[str, datetime]:
+    """Return the `until` of each user in a stored spec, by the name of the user or of the reference to it.
+
+    Raises InvalidName if one is no time.
+    """
+    if "until" in spec:
+        return {spec.get("toUser") or spec["toUserRef"]["name"]: parse_until(spec["until"])}
+    return {user["name"]: parse_until(user["until"]) for user in _temporary_users(spec)}
+
+
 def _temporary_users(spec: Mapping[str, Any]) -> Iterable[Mapping[str, Any]]:
     return (spec.get("members") or {}).get("temporaryUsers") or ()

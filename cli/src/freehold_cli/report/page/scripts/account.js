@@ -21,7 +21,8 @@
  * @property {(principal: Principal) => string[]} obstacles The reasons that it is blocked.
  *
  * @typedef {{grantee: Principal, privilege: string, source: string}} Grant The source names its resources.
- * @typedef {{from: Entity, to: Entity, source?: string, grants?: Grant[]}} Edge `from` holds the role or the grants.
+ * @typedef {{from: Entity, to: Entity, source?: string, until?: string, grants?: Grant[]}} Edge `from` holds the role
+ *   or the grants.
  */
 
 const report = JSON.parse(document.getElementById("data").textContent);
@@ -44,10 +45,11 @@ const ancestorsOf = (object) => (object.parent ? [...ancestorsOf(object.parent),
 function readPrincipals() {
   const all = report.principals.map((each, index) => ({ ...each, index, facts: new Map(each.facts), roles: [] }));
   for (const role of all) {
-    role.members = role.members.map(([member, source]) => ({
+    role.members = role.members.map(([member, source, until]) => ({
       from: all[member],
       to: role,
       source: report.texts[source],
+      until: report.texts[until],
     }));
     for (const edge of role.members) edge.from.roles.push(edge);
   }

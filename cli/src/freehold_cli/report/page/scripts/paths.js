@@ -6,7 +6,7 @@ const LISTED_PATHS = { open: 3, most: 25 };
 function describeEdge(edge, mostSources) {
   const sources = unique((edge.grants ?? [edge]).map((grant) => grant.source));
   const source = report.hasCluster && muted(" (", enumerate(sources, mostSources), ")");
-  if (!edge.grants) return ["holds ", link(edge.to), source];
+  if (!edge.grants) return ["holds ", link(edge.to), edge.until ? ` until ${edge.until}` : "", source];
   const on = edge.onContents ? " on tables or views in " : " on ";
   return ["has ", enumerate(privilegesOf(edge.grants)), on, link(edge.to), source];
 }

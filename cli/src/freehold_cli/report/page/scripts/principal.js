@@ -78,10 +78,12 @@ function holderGraph(role) {
 
 /** Return a table with a row for each path. `subjectOf` returns the end that the row is about. */
 function roleTable(title, rows, subjectOf) {
+  const endOf = (path) => grantsAlong(path).find((edge) => edge.until)?.until ?? "";
   const columns = [
     ["Name", (path) => link(subjectOf(path))],
     ["Type", (path) => (subjectOf(path).disabled ? badge("Disabled user", "warning") : typeOf(subjectOf(path)))],
     ["Shortest path", pathLinks],
+    rows.some(endOf) && ["Path expires", endOf],
     report.hasCluster && ["Declared by", (path) => separated(grantsAlong(path).map(sourceOf), " → ")],
   ];
   return tableCard({ title, rows, columns });

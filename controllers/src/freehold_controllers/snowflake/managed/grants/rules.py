@@ -43,6 +43,7 @@ from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.planner.grants.absence import absent_grantee, is_member_unlisted
 from freehold.snowflake.planner.grants.decision import Action, Decision, Step, next_steps
 from freehold.snowflake.planner.grants.listings import GrantTo
+from freehold.snowflake.planner.grants.reports import format_steps
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.statements import Statement, build_statements
 from freehold_controllers.common.claim_handle import ClaimHandle
@@ -445,6 +446,7 @@ class RuleSet:
                     continue
                 clients[step] = claimed.client
                 self._remember_for_event(decision, step)
+                _warn_if_made_temporary(claimed, decision, step)
                 if claimed.handle:
                     claim_uid = claimed.handle.uid
                     sent.add(_ClaimStatements(claim_uid, _pending_type(step)))
@@ -507,6 +509,14 @@ class RuleSet:
         left = sum(step.action.is_grant == is_granting for step in untried)
         verb = "made" if is_granting else "revoked"
         return f"{verb} {done} of {pluralize(done + left, 'grant')}"
+
+
+def _warn_if_made_temporary(claimed: ClaimedRule, decision: Decision, step: Step) -> None:
+    """Warn in a dry run if a step limits a permanent membership, as when a member asks for a role that it has."""
+    client = claimed.client
+    was_permanent = step.action is Action.SHORTEN and decision.record.until is None
+    if client.snowflake.is_dry_run and was_permanent and not claimed.is_drift(decision, step):
+        client.snowflake.note(f"a permanent membership becomes temporary: {format_steps([step])}", client.tag)
 
 
 def _may_be_misled_by_rename(decision: Decision) -> bool:

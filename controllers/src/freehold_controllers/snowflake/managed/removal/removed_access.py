@@ -16,10 +16,13 @@ from functools import partial
 from freehold.admission.grant_rules import rule_of
 from freehold.api.blocked import Blocked
 from freehold.api.reasons import Reason
+from freehold.base.identifiers import InvalidName
 from freehold.claims.model import CLAIM, Claim
+from freehold.claims.store import parse_claim
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.grants.expiration import declared_expirations, declared_until, has_passed
 from freehold.snowflake.kinds.registry import KINDS
-from freehold.snowflake.planner.grants.rule import is_removed_from_spec
+from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.base.context import ManagedResource, as_holder
 from freehold_controllers.snowflake.managed.base.errors import explain_error
@@ -33,7 +36,7 @@ _Revoke = Callable[[ReconcileContext, ManagedResource, Sequence[Claim]], Awaitab
 
 
 async def revoke_removed_access(ctx: ReconcileContext, blocked: Blocked) -> Blocked:
-    """Revoke the grants and grant options that have left the spec, although the reconcile has ended with `blocked`.
+    """Revoke the grants, times and options that have left the spec, although the reconcile has ended with `blocked`.
 
     Return the failure to report. It is retried as soon as a revocation can continue.
     """
@@ -42,8 +45,11 @@ async def revoke_removed_access(ctx: ReconcileContext, blocked: Blocked) -> Bloc
     was_attempted = ctx.removal_attempted
     find_grants = partial(_find_removed_grants, ctx, blocked)
     blocked = await _revoke_found(ctx, blocked, find_grants, _revoke_grants, was_attempted=was_attempted)
+    find_ended = partial(_find_ended_memberships, ctx)
+    blocked = await _revoke_found(ctx, blocked, find_ended, _revoke_at_once, was_attempted=was_attempted)
     find_options = partial(_find_removed_grant_options, ctx)
-    return await _revoke_found(ctx, blocked, find_options, _revoke_grant_options, was_attempted=was_attempted)
+    revoke_options = partial(_revoke_at_once, only_option=True)
+    return await _revoke_found(ctx, blocked, find_options, revoke_options, was_attempted=was_attempted)
 
 
 async def _revoke_found(
@@ -112,30 +118,54 @@ async def _revoke_grants(ctx: ReconcileContext, managed: ManagedResource, claims
 
 async def _find_removed_grant_options(ctx: ReconcileContext) -> Sequence[Claim]:
     """Read live the claims of the rules that stay, although their grant option has left the spec."""
-    deps = ctx.deps
     resource = ctx.writer.resource
     if resource.spec.get("withGrantOption") or "with_grant_option" not in KINDS[resource.kind].spec.model_fields:
         return ()
+    return await _find_staying(ctx, lambda rule: bool(rule.record.grant_option))
+
+
+async def _find_ended_memberships(ctx: ReconcileContext) -> Sequence[Claim]:
+    """Read live the claims of the memberships that last longer than an edited `until`, which has passed."""
+    resource = ctx.writer.resource
+    now = ctx.deps.now
+    try:
+        if not any(has_passed(until, now) for until in declared_expirations(resource.spec).values()):
+            return ()
+    except InvalidName:
+        return ()
+
+    def has_ended(rule: GrantRule) -> bool:
+        return has_passed(declared_until(resource.spec, rule.grantee), now) and not has_passed(rule.record.until, now)
+
+    return await _find_staying(ctx, has_ended)
+
+
+async def _find_staying(ctx: ReconcileContext, is_wanted: Callable[[GrantRule], bool]) -> Sequence[Claim]:
+    """Read live the claims of some applied rules that are still in the spec. The cache says which to read."""
+    deps = ctx.deps
+    resource = ctx.writer.resource
     holder = as_holder(resource)
     get = deps.getter_for(resource.key)
     cached = [await get(CLAIM.path, "", name) for name in sorted(deps.claim_index.held_by(holder))]
-    names = [claim.name for claim in cached if claim and claim.spec.get("grant", {}).get("grantOption")]
+    names = [claim.name for claim in cached if claim and is_wanted(rule_of(parse_claim(claim).spec))]
     found = []
     for claim in (await deps.store.read_all(names)).values():
         if claim is None:
             continue
         rule = rule_of(claim.spec)
         stays = claim.spec.holder.is_same(holder) and not is_removed_access(resource, claim.spec)
-        if stays and rule.is_applied and rule.record.grant_option:
+        if stays and rule.is_applied and is_wanted(rule):
             found.append(claim)
     return found
 
 
-async def _revoke_grant_options(ctx: ReconcileContext, managed: ManagedResource, claims: Sequence[Claim]) -> None:
-    """Send REVOKE GRANT OPTION FOR the grants of the claims. The privileges themselves stay."""
+async def _revoke_at_once(
+    ctx: ReconcileContext, managed: ManagedResource, claims: Sequence[Claim], *, only_option: bool = False
+) -> None:
+    """Revoke the grants of the claims, or only their grant options. No grace period or deletion policy applies."""
     if managed.spec.management_policies.observe_only:
         return
     rules = ResourceRules(ctx, None)
     for claim in claims:
-        await rules.add_removed(RemovedClaim.without_policies(ctx.deps, managed, claim), only_option=True)
+        await rules.add_removed(RemovedClaim.without_policies(ctx.deps, managed, claim), only_option=only_option)
     await rules.apply()

@@ -493,10 +493,10 @@ def _exception_warnings(field: str, items: Sequence[_Access]) -> Iterator[str]:
                     yield warning
 
 
-def imported_spec(role: Parts, entries: Sequence[Entry]) -> dict[str, Any]:
-    """Return the spec that has these entries."""
+def imported_spec(role: Parts, entries: Sequence[Entry], until_by_user: Mapping[str, str]) -> dict[str, Any]:
+    """Return the spec that has these entries. `until_by_user` has the expiration of each temporary member."""
     lists: defaultdict[str, list[Any]] = defaultdict(list)
-    members: defaultdict[str, list[str]] = defaultdict(list)
+    members: defaultdict[str, list[Any]] = defaultdict(list)
     owned: defaultdict[Parts, list[str]] = defaultdict(list)
     for entry in entries:
         if entry.future_ownership:
@@ -504,7 +504,11 @@ def imported_spec(role: Parts, entries: Sequence[Entry]) -> dict[str, Any]:
         elif grant := entry.provided_role:
             lists[f"{grant.canonical.type.lower()}Roles"].append(imported_role(grant))
         elif entry.type == "USER" and MEMBER in entry.privileges:
-            members["users"].append(entry.parts[0])
+            (name,) = entry.parts
+            if until := until_by_user.get(name):
+                members["temporaryUsers"].append({"name": name, "until": until})
+            else:
+                members["users"].append(name)
         elif entry.type in ROLE_TYPES:
             (members["roles"] if MEMBER in entry.privileges else lists["memberOf"]).append(join_exact(entry.parts))
         else:

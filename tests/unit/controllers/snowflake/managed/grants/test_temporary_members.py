@@ -9,6 +9,7 @@ import pytest
 
 from freehold.base.text import format_time
 from freehold.kube.objects import Key
+from freehold_controllers.snowflake.managed.base.context import Dependencies
 from freehold_devstack.snowflake.sql import errors
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.estate import crashed_estates
@@ -153,6 +154,23 @@ async def test_expired_entry_neither_keeps_nor_revokes_a_later_grant(rig: TimedE
     assert await rig.remove(other) == [REVOKE]
     rig.run(GRANT)
     assert await rig.remove(key) == []
+
+
+async def test_edit_to_a_past_time_revokes_although_the_rest_of_the_spec_fails(rig: TimedEstate) -> None:
+    key = await rig.applied(ACCESS, 2)
+    rig.edit(key, schemas=[{"name": "NO_SCHEMA_PART", "level": "Read"}])
+    assert await rig.change(key, -1) == [REVOKE]
+    assert (await rig.settle([rig.edit(key, schemas=None)]), rig.is_quiet(key)) == ([], True)
+
+
+async def test_membership_with_which_freehold_logs_in_does_not_expire(
+    rig: TimedEstate, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    key = await rig.applied(ASSIGNMENT, PERMANENT)
+    monkeypatch.setattr(Dependencies, "protected_logins", lambda *_, **__: frozenset({("BOB", "ANALYST")}))
+    for hours in (2, -1):
+        assert await rig.change(key, hours) == []
+        assert "would lock itself out" in rig.sync_error(key)
 
 
 async def test_expired_entry_of_a_dropped_user_stays_ready(rig: TimedEstate) -> None:

@@ -53,6 +53,9 @@ cases:
   rows:
     - {granted_to: ROLE, grantee_name: JANE}
   statements: GRANT ROLE "ANALYST" TO USER "JANE"
+- case: until sets the expiration in UTC
+  spec: {roleName: ANALYST, toUser: JANE, until: '2031-01-08T12:00:00-05:00'}
+  create: GRANT ROLE "ANALYST" TO USER "JANE" UNTIL '2031-01-08T17:00:00Z' RESET EXPIRATION
 - case: unmanaged grant is not changed
   spec: {roleName: ANALYST, toUser: JANE}
   claim: no ownership proof

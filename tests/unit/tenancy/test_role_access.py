@@ -151,7 +151,7 @@ async def test_identical_entry_is_a_conflict_and_an_overlap_is_not(account: Shar
 @pytest.mark.parametrize(
     "entry",
     [
-        {"name": "SALES.*.*", "except": ["SALES.PRIVATE.NONE"]},
+        {"name": "SALES.*.*", "except": ["SALES.PRIVATE.NONE*"]},
         {"name": "SALES.*.*", "except": ["SALES.*.NONE"]},
         {"name": "SALES.PRIVATE*.*"},
     ],

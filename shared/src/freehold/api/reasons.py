@@ -88,8 +88,8 @@ class Reason(StrEnum):
     """A RoleAccess makes no future grant in a database or schema, so new objects there are granted at the next resync.
     Remedy: None, or the one in the message."""
     NO_MATCH = "NoMatch"
-    """A name in `except` of a RoleAccess matches no object. Remedy: Correct its spelling and case, unless the object is
-    created later."""
+    """A name in `except` of a RoleAccess matches no object. For a pattern, that is a notice. For an exact name, the
+    entry grants on no new name. Remedy: Correct or remove the name. If the object need not exist, write a pattern."""
     MEMBER_NOT_FOUND = "MemberNotFound"
     """A user or role in `members` of a RoleAccess does not exist. It gets the role if it is created. Remedy: Remove a
     member that was dropped, or correct its name."""
@@ -310,7 +310,7 @@ POLLED = (
     _MISSING
     | _OTHER_INSTALLATION
     | {Reason.GRANT_NOT_EXECUTED, Reason.RESOURCE_ALREADY_EXISTS, Reason.UNUSABLE, Reason.LOCKOUT_KEPT}
-    | {Reason.CLONE_REFUSED, Reason.TOO_MANY_RELEASED_CLAIMS}
+    | {Reason.CLONE_REFUSED, Reason.TOO_MANY_RELEASED_CLAIMS, Reason.NO_MATCH}
 )
 """Reasons whose end no watch event of the resource or its dependencies reports."""
 

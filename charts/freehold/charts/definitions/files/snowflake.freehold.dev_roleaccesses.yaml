@@ -359,7 +359,8 @@ spec:
                       maxItems: 100
                       type: array
                       description: Names or patterns that the pattern in name does not apply to. They have as many parts as
-                        name.
+                        name. While an exact name matches nothing, the entry grants on no new name and is not ready. A copy
+                        under another name is not left out.
                     name:
                       description: Name of the warehouse, in which * matches any characters. Case-sensitive.
                       maxLength: 1024
@@ -402,7 +403,8 @@ spec:
                       maxItems: 100
                       type: array
                       description: Names or patterns that the pattern in name does not apply to. They have as many parts as
-                        name.
+                        name. While an exact name matches nothing, the entry grants on no new name and is not ready. A copy
+                        under another name is not left out.
                     name:
                       description: Name of the database, in which * matches any characters. Case-sensitive.
                       maxLength: 1024
@@ -445,7 +447,8 @@ spec:
                       maxItems: 100
                       type: array
                       description: Names or patterns that the pattern in name does not apply to. They have as many parts as
-                        name.
+                        name. While an exact name matches nothing, the entry grants on no new name and is not ready. A copy
+                        under another name is not left out.
                     name:
                       description: Name of the schema, as DATABASE.SCHEMA, in which * matches any characters. Case-sensitive.
                       maxLength: 1024
@@ -507,7 +510,8 @@ spec:
                       maxItems: 100
                       type: array
                       description: Names or patterns that the pattern in name does not apply to. They have as many parts as
-                        name.
+                        name. While an exact name matches nothing, the entry grants on no new name and is not ready. A copy
+                        under another name is not left out.
                     type:
                       description: Type of the objects.
                       enum:

@@ -223,6 +223,11 @@ class Selector:
             only_later=self.only_later and depth < len(self.parts),
         )
 
+    def excludes_all_in(self, container: Parts) -> bool:
+        """Return True if one exception leaves out everything in a database or schema."""
+        for_all_contents = (parts for parts in self.excluded if set(parts[len(container) :]) <= {WILDCARD})
+        return any(matches_parts(parts, container) for parts in for_all_contents)
+
     def leaves_out(self, parts: Parts) -> bool:
         """Return True if an object is left out, or anything that a container can have."""
         if not (self.excluded or self.refused):

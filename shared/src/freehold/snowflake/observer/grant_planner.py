@@ -21,6 +21,7 @@ from freehold.snowflake.planner.grants import instances, lockouts, reports
 from freehold.snowflake.planner.grants.absence import find_absent, is_member_unlisted
 from freehold.snowflake.planner.grants.clones import format_clones, possible_clones, update_clones
 from freehold.snowflake.planner.grants.decision import Action, Decision, decide
+from freehold.snowflake.planner.grants.exceptions import with_withheld
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, ListingKey, Objects, TypedName
 from freehold.snowflake.planner.grants.needed_listings import listings_for, listings_to_follow, listings_with
 from freehold.snowflake.planner.grants.reports import FutureGrantLimits
@@ -115,6 +116,7 @@ class GrantPlanner:
         if in_clones := [each for each in rules if each.record.clones]:
             account = replace(account, objects=await self._follow(in_clones, account.objects))
         rules = [each.with_refused(await cluster.find_refused(each, account.objects)) for each in rules]
+        rules = [with_withheld(rule, account) for rule in rules]
         removed = [rule for rule in rules if not rule.declared]
         rules = [await _with_lockout_of_others(rule, removed, account, cluster) for rule in rules]
         limits = await find_limits(self.reader, rules, account, forbidden, cluster)

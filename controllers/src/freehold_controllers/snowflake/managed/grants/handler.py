@@ -29,12 +29,13 @@ from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.grants.entries import Parts, parse_entry
 from freehold.snowflake.grants.grant import OWNERSHIP
+from freehold.snowflake.kinds.grants.role_access import RoleAccessSpec, entries_of
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.observer.grant_listings import HIDDEN_GRANTEE, GrantReader, ReadUnfinished
 from freehold.snowflake.observer.grant_planner import GrantPlan, GrantPlanner
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import reports
-from freehold.snowflake.planner.grants.decision import Action, Step
+from freehold.snowflake.planner.grants.decision import Action, Decision, Step
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.state import InSync
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
@@ -239,7 +240,9 @@ class ResourceRules:
         plan = await rule_set.plan()
         await self._report_notices(plan, rule_set)
         raise_if_blocked(reports.check_observed(plan.decisions))
-        return self._conclude(plan, list(reports.find_problems(plan.decisions, rule_set.client.role)))
+        role = rule_set.client.role
+        problems = [*reports.find_problems(plan.decisions, role), *self._check_exceptions(plan.decisions, role)]
+        return self._conclude(plan, problems)
 
     async def apply(self) -> Outcome:
         """Send the GRANTs and REVOKEs, release the claims of the removed rules, and report the result.
@@ -334,11 +337,23 @@ class ResourceRules:
         steps = {step for decision in decisions for step in decision.steps}
         yield from _explain_steps_left(steps, expected.values(), plan, rule_set)
         yield from reports.find_problems(decisions, rule_set.client.role)
+        yield from self._check_exceptions(decisions, rule_set.client.role)
         for decision in decisions:
             if blocked := reports.check_removed(decision):
                 yield blocked
         if blocked := reports.check_awaited(decisions):
             yield blocked
+
+    def _check_exceptions(self, decisions: Iterable[Decision], role: str) -> Iterator[Blocked]:
+        """Yield a reason for each entry of a RoleAccess with an exact name in `except` that matches nothing."""
+        by_entry = {parse_entry(decision.rule.binding): decision for decision in decisions if decision.unmatched}
+        any_entry = next(iter(by_entry), None)
+        spec = self._managed.spec
+        if any_entry is None or not isinstance(spec, RoleAccessSpec):
+            return
+        for entry, path in entries_of(spec, any_entry.role).items():
+            if entry in by_entry and (blocked := reports.check_exceptions(by_entry[entry], path, role)):
+                yield blocked
 
     def _report_adopted(self, rule_set: RuleSet) -> None:
         """Record one Event that counts the existing grants which new rules have adopted."""

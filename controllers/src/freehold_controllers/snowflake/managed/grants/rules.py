@@ -525,7 +525,7 @@ def _may_be_misled_by_rename(decision: Decision) -> bool:
     selection = decision.selection
     found_unexpected_grants = decision.conflicts or decision.adopted
     lacks_grants = decision.restored or decision.drifted or decision.lockout
-    lost_objects = decision.absent or selection.trace.renamed or selection.departed
+    lost_objects = decision.absent or decision.unmatched or selection.trace.renamed or selection.departed
     # Under its new name, an object in `except` would match the pattern.
     may_grant_exception = decision.steps and any(selector.excluded for selector in rule.selectors)
     return bool(found_unexpected_grants or lacks_grants or lost_objects or may_grant_exception or not rule.declared)

@@ -108,7 +108,9 @@ class _Access(Model):
     excluded: list[Annotated[Text, StringConstraints(min_length=1, max_length=1024)]] | None = _items(
         MAX_EXCEPTIONS, alias="except"
     )
-    """Names or patterns that the pattern in name does not apply to. They have as many parts as name."""
+    """Names or patterns that the pattern in name does not apply to. They have as many parts as name. While an exact
+    name matches nothing, the entry grants on no new name and is not ready. A copy under another name is not left out.
+    """
 
 
 class WarehouseAccess(_Access):

@@ -23,6 +23,9 @@ have the current names.
 or inherited grant is not made on a database with a schema in which the rule is refused. A pattern makes no future grant
 on a type that the account's edition lacks.
 
+**An exact exception that matches nothing** (`exceptions.py`) may have been renamed. Until it matches, the rule grants
+nothing on or in the names of that level that it has not reached yet, and gives up no match that has left its pattern.
+
 **A missing member** (`absence.py`) of a RoleAccess is no failure. It gets the role once it exists.
 
 **An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
@@ -76,7 +79,7 @@ from freehold.claims.model import GrantRecord, Proof
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
 from freehold.snowflake.grants.expiration import has_passed, is_later, longest
 from freehold.snowflake.grants.grant import Grant, Grantee, depth_of
-from freehold.snowflake.planner.grants import instances, lockouts, temporary
+from freehold.snowflake.planner.grants import exceptions, instances, lockouts, temporary
 from freehold.snowflake.planner.grants.absence import Absent, absent_grantee, find_absent
 from freehold.snowflake.planner.grants.clones import precedes_clone
 from freehold.snowflake.planner.grants.instances import Recorded
@@ -131,6 +134,7 @@ class Decision:
         desired: The grants that the grantee must have.
         steps: The GRANTs and REVOKEs to send.
         absent: The grantee, object or container that the rule waits for, if there is one.
+        unmatched: The exact names in `except` that match nothing.
         is_refused: The grant of the rule on a database is not made, because it would apply in a refused schema.
         conflicts: The existing grants that keep the rule from being applied.
         adopted: The existing grants that become the rule's own with the proof in `record`.
@@ -152,6 +156,7 @@ class Decision:
     desired: Collection[Grant] = ()
     steps: set[Step] = field(default_factory=set)
     absent: Absent | None = None
+    unmatched: Sequence[exceptions.ExactException] = ()
     is_refused: bool = False
     conflicts: set[GrantTo] = field(default_factory=set)
     adopted: set[GrantTo] = field(default_factory=set)
@@ -315,6 +320,7 @@ def _decide_grants(selection: Selection, proven: _ProvenRules, account: Account,
     if selection.has_ended:
         return _decide_ended(selection, account, proof)
     decision = Decision(selection, rule.record, absent=find_absent(rule, account))
+    decision.unmatched = exceptions.find_unmatched(rule, account.objects)
     if _would_reach_refused_schema(selection):
         decision.is_refused = True
         return decision
@@ -501,7 +507,7 @@ def _add_missing_grants(decision: Decision, account: Account) -> None:
     decision.desired = desired.keys()
     _record_awaited_schemas(decision)
     if not decision.steps and not decision.awaited_futures:
-        decision.record = _record_in_effect(decision.record, desired, objects)
+        decision.record = _record_in_effect(decision, desired, objects)
 
 
 def _is_in_effect(row: GrantRow, rule: GrantRule) -> bool:
@@ -557,12 +563,13 @@ def _was_once_in_effect(record: GrantRecord, selector: Selector, created_on: dat
     return bool(record.applied) and not is_new_match
 
 
-def _record_in_effect(record: GrantRecord, desired: dict[Grant, Selector], objects: Objects) -> GrantRecord:
+def _record_in_effect(decision: Decision, desired: dict[Grant, Selector], objects: Objects) -> GrantRecord:
     """Return the record of a rule that has no GRANT left to send. `newest` tells later matches from today's."""
     match_times = (
         objects.created_on(*object_of(selector, grant)) for grant, selector in desired.items() if selector.is_pattern
     )
-    newest = latest((record.newest, *match_times))
+    record = decision.record
+    newest = latest((record.newest, *match_times, *exceptions.creation_times(decision.rule, objects)))
     return record.model_copy(update={"applied": True, "newest": newest, "ineffective": None})
 
 
@@ -571,7 +578,7 @@ def _record_in_effect(record: GrantRecord, desired: dict[Grant, Selector], objec
 
 def _add_revokes(decision: Decision, all_selections: Sequence[Selection], account: Account) -> None:
     """Add the REVOKEs for the grants and grant options that a rule with a proof gives up, and that no rule keeps."""
-    given_up = _given_up_grants(decision.selection)
+    given_up = _given_up_grants(decision)
     not_built_in = [grant_to for grant_to in given_up if not _is_built_in(grant_to, account)]
     revoked = _filter_revocable(decision, not_built_in, all_selections, account)
     decision.kept = set(given_up) - _not_kept(decision.rule, given_up, all_selections)
@@ -612,7 +619,7 @@ def _add_shortenings(decision: Decision, all_selections: Sequence[Selection], ac
     """
     rule = decision.rule
     selection = decision.selection
-    if not rule.membership or (rule.until is None and not _given_up_grants(selection)):
+    if not rule.membership or (rule.until is None and not _given_up_grants(decision)):
         return
     for grant_to in selection.grants.keys() - selection.unlisted:
         row = _row_of(grant_to, account)
@@ -652,8 +659,9 @@ def _record_expiration(decision: Decision, account: Account) -> None:
         decision.record = decision.record.model_copy(update={"until": rule.until, "membership": None})
 
 
-def _given_up_grants(selection: Selection) -> Collection[GrantTo]:
+def _given_up_grants(decision: Decision) -> Collection[GrantTo]:
     """Return the selected grants that a rule no longer wants. Another rule may still keep them."""
+    selection = decision.selection
     rule = selection.rule
     if rule.withdrawn:
         return [(grantee, grant) for grantee, grant in selection.grants if _reaches(grant, rule.withdrawn)]
@@ -661,7 +669,7 @@ def _given_up_grants(selection: Selection) -> Collection[GrantTo]:
         return ()
     if not rule.declared or selection.has_ended:
         return selection.grants.keys()
-    if rule.corrects:
+    if rule.corrects and not decision.unmatched:
         return selection.departed
     return ()
 
@@ -889,7 +897,7 @@ def _matches_to_record(selection: Selection, objects: Objects) -> Iterator[Recor
     """Yield the objects that the wildcards of a rule match, each if a creation time identifies it."""
     rule = selection.rule
     for selector, object_type, name in _pattern_matches(selection, objects):
-        if precedes_clone(rule, object_type, name, objects):
+        if is_within(name.parts, rule.withheld) or precedes_clone(rule, object_type, name, objects):
             continue
         is_named_container = len(name.parts) <= len(selector.prefix)
         if is_named_container or instances.lacks_schema(rule, object_type, name, objects):
@@ -915,7 +923,7 @@ def _pattern_matches(selection: Selection, objects: Objects) -> set[tuple[Select
         if not selector.is_pattern:
             continue
         for container_type, container in instances.matching_containers(selector, objects):
-            if not is_within(container.parts, rule.refused):
+            if not is_within(container.parts, rule.refused) and not selector.excludes_all_in(container.parts):
                 matches.add((selector, container_type, container))
         if not selector.only_later:
             matches.update((selector, selector.type, name) for name in selector.find_objects(objects.inventory))

@@ -191,11 +191,12 @@ def _recorded_parts(rule: GrantRule, selector: Selector, name: Name) -> Parts:
     """Return the name under which a match is recorded: `D.S.*` for table `D.S.A` and the pattern `D.*.*`.
 
     The container has the name that it has in the rule, even if it was renamed since. The last part of an object in a
-    schema is that of the pattern, so that thousands of tables share one key.
+    schema is that of the pattern, so that thousands of tables share one key. A rule that leaves out a table by its
+    exact name records the full names, to tell a replaced table from a new one (`exceptions.py`).
     """
     depth = len(selector.prefix)
     parts = (*rule.prefix[:depth], *name.parts[depth:])
-    if _is_in_schema(parts):
+    if _is_in_schema(parts) and not rule.has_exact_object_exception:
         return (*parts[:2], selector.parts[2])
     return parts
 

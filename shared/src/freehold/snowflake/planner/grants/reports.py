@@ -16,7 +16,7 @@ from freehold.api.annotations import ABANDON
 from freehold.api.blocked import Blocked, Retry
 from freehold.api.common import NOT_FOUND
 from freehold.api.lockouts import Lockout
-from freehold.api.messages import RemedyByReader
+from freehold.api.messages import RemedyByReader, field_error
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import join_exact, qualified
 from freehold.base.identity import Identity, Name, digest, is_entry
@@ -28,6 +28,7 @@ from freehold.snowflake.kinds.registry import wait_for_object
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.grants.absence import find_absent
 from freehold.snowflake.planner.grants.decision import Decision, Step
+from freehold.snowflake.planner.grants.exceptions import exact_exceptions, find_unmatched
 from freehold.snowflake.planner.grants.instances import Recorded, Trace, exact_names, is_exact
 from freehold.snowflake.planner.grants.listings import (
     Account,
@@ -144,6 +145,7 @@ def fingerprint(rules: Sequence[GrantRule], account: Account) -> str | None:
         may_hide_matches = listed.problem and any(selector.is_pattern for selector in rule.selectors)
         if listed.unreadable or may_hide_matches:
             return None
+        lines.update(repr(exception) for exception in find_unmatched(rule, account.objects))
         for selector in rule.selectors:
             lines.update(_object_lines(selector, account.objects))
         lines.update(_grant_lines(rule, listed))
@@ -184,7 +186,7 @@ def _grant_lines(rule: GrantRule, listed: GranteeGrants) -> Iterator[str]:
 
 
 def unmatched_notes(rules: Iterable[GrantRule], objects: Objects, *, with_names: bool = False) -> list[str]:
-    """Return a note for each `except` that matches nothing. It is no error, because the object may be created later.
+    """Return a note for each pattern in `except` that matches nothing. It is no error, unlike for an exact name.
 
     `with_names` adds the patterns of the rules themselves, except those for all objects of an existing container.
     """
@@ -194,7 +196,8 @@ def unmatched_notes(rules: Iterable[GrantRule], objects: Objects, *, with_names:
         if not rule.selectors or not rule.selectors[0].is_pattern:
             continue
         selector = rule.selectors[0]
-        patterns = [("except", excluded) for excluded in selector.excluded]
+        exact = {exception.written for exception in exact_exceptions(rule)}
+        patterns = [("except", excluded) for excluded in selector.excluded if excluded not in exact]
         if with_names and not _is_whole_listed_container(selector, objects):
             patterns.append(("name", selector.parts))
         for spec_field, pattern in patterns:
@@ -205,6 +208,28 @@ def unmatched_notes(rules: Iterable[GrantRule], objects: Objects, *, with_names:
                     "check its spelling and case"
                 )
     return sorted(notes)
+
+
+def check_exceptions(decision: Decision, path: str, role: str) -> Blocked | None:
+    """Report the exact names in `except` of the entry at a field path that match nothing for Freehold's `role`."""
+    if not decision.unmatched or decision.absent:
+        return None
+    first = decision.unmatched[0]
+    noun = first.type.lower()
+    names = format_names([join_exact(exception.written) for exception in decision.unmatched])
+    depth = len(first.parts)
+    optional = join_exact((*first.parts[:-1], f"{first.parts[-1]}{WILDCARD}", *first.written[depth:]))
+    problem = (
+        f"no {noun} that role {role} can see matches {names}. It may be misspelled or renamed, so this entry grants "
+        f"nothing on a new {noun}, and revokes nothing."
+    )
+    return Blocked(
+        Reason.NO_MATCH,
+        field_error(f"spec.{path}.except", problem),
+        remedy=f"Correct the name, or remove it if the {noun} was dropped. If the {noun} need not exist, write a "
+        f"pattern, such as {optional}.",
+        caused_by_others=True,
+    )
 
 
 def _is_whole_listed_container(selector: Selector, objects: Objects) -> bool:

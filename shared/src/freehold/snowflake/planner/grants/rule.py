@@ -16,7 +16,7 @@ from freehold.api.access import WILDCARD
 from freehold.base.identity import Binding, Name, is_entry, namespace_class_of, parse_binding
 from freehold.claims.model import GrantRecord
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.grants.entries import Entry, Parts, Selector, parse_entry
+from freehold.snowflake.grants.entries import Entry, Parts, Selector, is_pattern, parse_entry
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, MEMBER, ROLE_TYPES, Grant, Grantee, depth_of
 from freehold.snowflake.kinds.grants.role_access import declared_entries
 from freehold.snowflake.sql import bindings
@@ -39,6 +39,7 @@ class GrantRule:
             if the ProviderConfig's lists or an owner's consent refuse the whole rule.
         withdrawn: The matches whose owners have withdrawn their consent, or () for the whole rule. If there are any,
             the rule does not count as declared, and gives up only the grants that reach them.
+        withheld: The matches that get no grant while an exact name in `except` matches nothing.
         grantable: The namespace classes and names of all objects that the rule's role owns or has the grant option
             on. None if the role may grant on any object, or if that is unknown.
         adopts: The spec asks for adoption. All existing grants become the rule's own, even on a swapped source.
@@ -61,6 +62,7 @@ class GrantRule:
     paused: bool = False
     refused: tuple[Parts, ...] = ()
     withdrawn: tuple[Parts, ...] = ()
+    withheld: frozenset[Parts] = frozenset()
     grantable: frozenset[tuple[str, Parts]] | None = None
     adopts: bool = False
     fails_if_exists: bool = False
@@ -95,6 +97,12 @@ class GrantRule:
             if not selector.on_container and (grant.is_membership or grant.provided_role):
                 return grant
         return None
+
+    @cached_property
+    def has_exact_object_exception(self) -> bool:
+        """True if `except` has the exact name of an object in a schema."""
+        excluded = (parts for selector in self.selectors[:1] for parts in selector.excluded)
+        return any(len(parts) > depth_of("SCHEMA") and not is_pattern(parts) for parts in excluded)
 
     @cached_property
     def is_member_entry(self) -> bool:
@@ -146,12 +154,13 @@ class GrantRule:
 
     @cached_property
     def permitted_selectors(self) -> tuple[Selector, ...]:
-        """The selectors, narrowed to leave out the refused objects and containers. A refusal of all is ignored."""
-        if not self.refused:
+        """The selectors, narrowed to leave out the refused and the withheld names. A refusal of all is ignored."""
+        left_out = (*self.refused, *self.withheld)
+        if not left_out:
             return self.selectors
         narrowed = []
         for selector in self.selectors:
-            refused = tuple(name for name in self.refused if 0 < len(name) <= len(selector.parts))
+            refused = tuple(name for name in left_out if 0 < len(name) <= len(selector.parts))
             narrowed.append(replace(selector, refused=refused))
         return tuple(narrowed)
 

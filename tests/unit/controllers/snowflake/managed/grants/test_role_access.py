@@ -175,8 +175,8 @@ async def test_pattern_in_a_database_without_schemas_is_applied(rig: AccessRig) 
 
 
 async def test_exception_is_reported_until_it_matches_an_object(rig: AccessRig) -> None:
-    key = await rig.synced({"schemas": [{"name": "D.*", "except": ["D.P", "D.LATER"], "level": "Read"}]})
-    assert rig.notice(key, "NoMatch") == "except D.LATER matches no schema; check its spelling and case"
+    key = await rig.synced({"schemas": [{"name": "D.*", "except": ["D.P", "D.LATER*"], "level": "Read"}]})
+    assert rig.notice(key, "NoMatch") == "except D.LATER* matches no schema; check its spelling and case"
     rig.create("SCHEMA D.LATER")
     await rig.reconcile(key)
     assert rig.notice(key, "NoMatch") == ""
@@ -184,7 +184,7 @@ async def test_exception_is_reported_until_it_matches_an_object(rig: AccessRig) 
 
 async def test_notices_share_one_condition_that_changes_only_with_them() -> None:
     rig = AccessRig(manages_grants=False)
-    key = await rig.synced({"schemas": [{"name": "D.*", "except": ["D.LATER"], "level": "Read"}]})
+    key = await rig.synced({"schemas": [{"name": "D.*", "except": ["D.LATER*"], "level": "Read"}]})
     lines = [f"{reason}: {rig.notice(key, reason)}" for reason in ("NoMatch", "GrantedAtResync")]
     (condition,) = (found for found in rig.stored(key)["status"]["conditions"] if found["type"] == "Notice")
     assert (condition["reason"], condition["message"].splitlines()) == ("NoMatch", lines)
@@ -595,7 +595,7 @@ async def test_dry_run_and_observe_only_send_nothing(rig: AccessRig) -> None:
 
 
 async def test_detect_only_grants_on_new_objects_and_restores_nothing(rig: AccessRig) -> None:
-    spec = {"objects": [{"type": "TABLE", "name": "D.S.*", "except": ["D.S.X"], "level": "Read"}]}
+    spec = {"objects": [{"type": "TABLE", "name": "D.S.*", "except": ["D.S.X*"], "level": "Read"}]}
     key = await rig.synced({**spec, "managementPolicies": {"driftPolicy": "detect-only"}})
     rig.sql("REVOKE SELECT ON TABLE D.S.A FROM ROLE READER")
     rig.create("TABLE D.S.C (N INT)")
@@ -643,7 +643,7 @@ RENAME_A = "ALTER TABLE D.S.A RENAME TO D.S.X"
 @pytest.mark.parametrize(
     ("spec", "change", "left"),
     [
-        (tables("D.S.*", "D.S.X"), RENAME_A, {"SELECT D.S.B"}),
+        (tables("D.S.*", "D.S.X*"), RENAME_A, {"SELECT D.S.B"}),
         (tables("D.S.A*"), RENAME_A, set()),
         (tables("D.S.A*"), "ALTER TABLE D.S.A RENAME TO D.S.A2", {"SELECT D.S.A2"}),
         (tables("D.S.A*"), "ALTER TABLE D.S.A SWAP WITH D.S.B", {"SELECT D.S.A"}),
@@ -747,7 +747,7 @@ async def test_grant_on_a_database_is_revoked_with_the_privilege_that_it_takes(
     assert await rig.reconcile(rig.access({})) == [f'REVOKE {right} ON DATABASE "{database}" FROM ROLE "READER"']
 
 
-WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X"], "level": "Write"}], "members": {"users": ["JANE"]}}
+WRITES_D = {"schemas": [{"name": "D.*", "except": ["D.X*"], "level": "Write"}], "members": {"users": ["JANE"]}}
 
 
 @pytest.mark.slow
@@ -821,10 +821,10 @@ async def test_plan_names_adoption_and_shut_out_schemas(rig: AccessRig) -> None:
 
 
 async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: AccessRig) -> None:
-    schemas = [{"name": "D.*", "except": ["D.S", "D.TYPO"], "level": "Read"}, {"name": "D.X*", "level": "Read"}]
+    schemas = [{"name": "D.*", "except": ["D.S", "D.TYPO*"], "level": "Read"}, {"name": "D.X*", "level": "Read"}]
     (entry,) = await rig.plan({Key("RoleAccess", "n", "reader"): {"roleName": "READER", "schemas": schemas}})
     assert [each.partition(";")[0] for each in entry.notes] == [
-        "except D.TYPO matches no schema",
+        "except D.TYPO* matches no schema",
         "name D.X* matches no schema",
     ]
 

@@ -8,18 +8,12 @@ import pytest
 
 from freehold.kube.objects import Key
 from freehold_cli.plan.output import PlanAction
-from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.grants.spellings import CORRECT, SPELLINGS, AccessEstate, Spelling, spellings
 
 pytestmark = pytest.mark.slow
 
 KEY = Key("RoleAccess", "n", "x")
 every_member = spellings("member-user", "member-role", "database-role-member-user", "database-role-member")
-
-
-@pytest.fixture
-def rig(virtual_clock: VirtualClock) -> AccessEstate:
-    return AccessEstate(virtual_clock)
 
 
 @every_member

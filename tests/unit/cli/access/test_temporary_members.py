@@ -70,6 +70,15 @@ async def test_plan_warns_if_a_permanent_membership_that_was_made_by_hand_is_dec
     assert WARNING in entry.notes
 
 
+async def test_plan_warns_only_about_a_new_entry_that_has_already_expired() -> None:
+    estate = account()
+    spec = spec_with_ann("2020-01-01T00:00:00Z")
+    (entry,) = await estate.plan({KEY: spec})
+    assert 'user "ANN" is granted nothing, because until 2020-01-01T00:00:00Z has passed' in entry.notes
+    await estate.settle([estate.apply(KEY.kind, KEY.name, spec)])
+    assert [entry.notes for entry in await estate.plan({KEY: spec})] == [()]
+
+
 @pytest.mark.parametrize(
     ("kind", "fields", "error"),
     [

@@ -30,7 +30,7 @@ from freehold.base import context
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Binding, Identity, Name
-from freehold.base.text import pluralize
+from freehold.base.text import format_time, pluralize
 from freehold.claims.model import GrantRecord, IneffectiveGrant, Proof
 from freehold.kube.conditions import is_current
 from freehold.kube.errors import Conflict, NotFound
@@ -357,6 +357,7 @@ class RuleSet:
             # An adoption may send no statement, and so would miss the check that precedes each write.
             await claimed.client.authorize()
             self.adopted[rule.binding] = decision.adopted
+        _warn_if_already_expired(claimed, decision)
         consents = claimed.handle.spec.consents
         if rule.declared:
             consents = await self.cluster.find_consents(rule, plan.account.objects, claimed.handle.spec)
@@ -509,6 +510,15 @@ class RuleSet:
         left = sum(step.action.is_grant == is_granting for step in untried)
         verb = "made" if is_granting else "revoked"
         return f"{verb} {done} of {pluralize(done + left, 'grant')}"
+
+
+def _warn_if_already_expired(claimed: ClaimedRule, decision: Decision) -> None:
+    """Warn in a dry run about a new rule whose `until` has passed, as with a mistyped year."""
+    client = claimed.client
+    rule = decision.rule
+    if client.snowflake.is_dry_run and decision.selection.has_ended and rule.until and not rule.is_applied:
+        message = f"{rule.grantee} is granted nothing, because until {format_time(rule.until)} has passed"
+        client.snowflake.note(message, client.tag)
 
 
 def _warn_if_made_temporary(claimed: ClaimedRule, decision: Decision, step: Step) -> None:

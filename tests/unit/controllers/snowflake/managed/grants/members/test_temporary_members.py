@@ -173,11 +173,12 @@ async def test_membership_with_which_freehold_logs_in_does_not_expire(
         assert "would lock itself out" in rig.sync_error(key)
 
 
-async def test_expired_entry_of_a_dropped_user_stays_ready(rig: TimedEstate) -> None:
-    key = await rig.applied(ASSIGNMENT, 2)
+@both_kinds
+async def test_expired_entry_of_a_dropped_user_stays_ready(rig: TimedEstate, kind: str) -> None:
+    key = await rig.applied(kind, 2)
     rig.advance(hours=3)
     rig.run("DROP USER BOB")
-    assert (await rig.settle(), rig.is_quiet(key)) == ([], True)
+    assert (await rig.settle(), rig.is_quiet(key), rig.warnings) == ([], True, [])
 
 
 async def test_new_rule_is_not_locked_out_by_an_expired_one(rig: TimedEstate) -> None:

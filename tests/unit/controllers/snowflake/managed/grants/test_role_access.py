@@ -151,7 +151,7 @@ async def test_entry_waits_for_its_container_and_then_spares_earlier_grants(
 
 @pytest.mark.slow
 async def test_entry_that_precedes_a_rename_spares_earlier_grants_after_a_crash() -> None:
-    spec = {"objects": [{"name": "NEW.S.*", **SELECT_ON_TABLE}], "memberOf": ["OTHER"]}
+    spec = {"objects": [{"name": "NEW.S.*", **SELECT_ON_TABLE}], "memberOf": ["OTHER"], **FAIL_IF_EXISTS}
 
     async def prepare() -> AccessRig:
         rig = AccessRig()
@@ -817,7 +817,8 @@ async def test_plan_names_adoption_and_shut_out_schemas(rig: AccessRig) -> None:
     key, spec = Key("RoleAccess", "n", "reader"), {"roleName": "READER", **READS_S, **ADOPT}
     (entry,) = await rig.plan({key: spec})
     assert (entry.action, entry.reason) == (PlanAction.ALTER, "takes over what already exists")
-    assert 'no future grant is made in "D"."S"' in entry.notes[0]
+    assert "adopted 1 existing grant" in entry.notes[0]
+    assert 'no future grant is made in "D"."S"' in entry.notes[1]
 
 
 async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: AccessRig) -> None:

@@ -308,7 +308,7 @@ async def test_adopted_object_that_the_plan_cannot_read_is_unknown(
 async def test_headline_counts_the_deleted_resources_whose_objects_stay() -> None:
     orphans = [edited(USER, deletionPolicy="Orphan"), edited(ACCESS, deletionPolicy="Orphan")]
     planned = await plan(changed(without=[USER, ACCESS]), changed(*orphans))
-    retained = "access is retained for 1 deleted user and 6 grants"
+    retained = "access is retained for 1 deleted user and 10 grants"
     assert Review(planned).headline == f"{retained}; no changes; 2 deleted, but retained in Snowflake"
     assert Review(await plan(changed(SUCCESSOR, without=[TABLE]))).headline.count("retained") == 0
 

@@ -12,6 +12,7 @@ from freehold.base.text import format_names, format_time, pluralize
 from freehold.snowflake.access.graph import AccessGraph, Container, Privilege, describe_container
 from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principal
 from freehold.snowflake.grants.grant import Grant
+from freehold.snowflake.grants.levels import summarize_types
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold_cli.access.container import ContainerAccess
 from freehold_cli.access.hierarchy import Heirs, Reach, sort_grants
@@ -164,7 +165,10 @@ def _container_remarks(access: ContainerAccess, principal: Principal) -> Remarks
     if count := access.count_with_secondary_roles(principal):
         remarks.append(_SECONDARY._replace(text=f"{count:,} {_SECONDARY.text}"))
     future = []
-    for object_type, schemas in access.readable_in_future(principal).items():
+    schemas_by_type = access.readable_in_future(principal)
+    is_uniform = len({frozenset(schemas) for schemas in schemas_by_type.values()}) == 1
+    for object_type in summarize_types(schemas_by_type) if is_uniform else schemas_by_type:
+        schemas = schemas_by_type[object_type]
         place = "" if len(schemas) == len(access.schemas) else f" in {pluralize(len(schemas), 'schema')}"
         future.append(SECURABLES[object_type].plural.lower() + place)
     if future:

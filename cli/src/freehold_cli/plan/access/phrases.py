@@ -16,10 +16,9 @@ from freehold.base.identifiers import display_name, with_arguments
 from freehold.base.text import format_names, pluralize
 from freehold.snowflake.access.graph import Container, Privilege
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
-from freehold.snowflake.grants.levels import SCHEMA_CONTENTS, SUBTYPES
+from freehold.snowflake.grants.levels import summarize_types
 from freehold.snowflake.sql.bindings import INHERITED
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
-from freehold.snowflake.sql.requirements import EDITION_BY_TYPE
 from freehold.snowflake.sql.securables import SECURABLES
 
 _MAX_NAMED_OBJECTS = 2
@@ -253,10 +252,8 @@ def _format_contents(targets: Collection[Grant]) -> str:
 
 
 def _format_types(types: set[str]) -> str:
-    """Return a text such as `stages, tables and views`. The types of a whole level are just `tables and views`."""
-    if types.issuperset(object_type for object_type in SCHEMA_CONTENTS if object_type not in EDITION_BY_TYPE):
-        types = types - SUBTYPES.keys()
-    *leading, last = sorted(_plural(object_type) for object_type in types)
+    """Return a text such as `stages, tables and views`."""
+    *leading, last = sorted(_plural(object_type) for object_type in summarize_types(types))
     return f"{', '.join(leading)} and {last}" if leading else last
 
 

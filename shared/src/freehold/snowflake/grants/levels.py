@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
+from freehold.snowflake.sql.requirements import EDITION_BY_TYPE
+
 _READ_ROWS = ("SELECT",)
 _WRITE_ROWS = ("SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE", "REFERENCES")
 _CREATE_IN_SCHEMA = tuple(
@@ -46,3 +48,9 @@ def normalize_types(types: Collection[str]) -> tuple[str, ...]:
     """Return the `types` of a level in one order and without duplicates, or () if they leave no type out."""
     ordered = tuple(object_type for object_type in SCHEMA_CONTENTS if object_type in types)
     return () if ordered == SCHEMA_CONTENTS else ordered
+
+
+def summarize_types(types: Collection[str]) -> list[str]:
+    """Return the types to name in a summary. Those of a whole level, in any edition, are just tables and views."""
+    is_whole_level = all(object_type in types or object_type in EDITION_BY_TYPE for object_type in SCHEMA_CONTENTS)
+    return [object_type for object_type in types if not (is_whole_level and object_type in SUBTYPES)]

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 from typing import Any
 
 import pytest
 
 from freehold.kube.objects import Key
 from freehold_controllers.snowflake.managed.reconciler import ManagedReconciler
+from tests.harness.fakes.grants.granted_account import run_cli
 from tests.harness.fakes.grants.spellings import future_reads
 from tests.harness.fakes.reconciler import build_dependencies
 from tests.unit.cli.importing.access.test_read_access import read, role_access
@@ -103,13 +105,24 @@ async def test_level_in_objects_takes_the_other_types() -> None:
 async def test_plan_grants_on_a_dynamic_table_that_the_same_change_creates() -> None:
     rig = AccessRig(manages_grants=False)
     table = {"databaseName": "D", "schemaName": "S", "name": "NEW", "warehouseName": "W", "targetLag": "1 hour"}
-    specs = {
+    specs: dict[Key, dict[str, Any]] = {
         Key("DynamicTable", "n", "new"): {**table, "query": "SELECT N FROM D.P.A"},
         Key("RoleAccess", "n", "reader"): {"roleName": "READER", **READS_S},
     }
     entries = await rig.plan(specs)
     statements = [statement for entry in entries for statement in entry.statements]
-    assert 'GRANT SELECT ON DYNAMIC TABLE "D"."S"."NEW" TO ROLE "READER"' in statements, entries[0].message
+    assert 'GRANT SELECT ON DYNAMIC TABLE "D"."S"."NEW" TO ROLE "READER"' in statements
+
+
+@pytest.mark.parametrize("edition", ["STANDARD", "ENTERPRISE"])
+def test_plan_and_access_summarize_a_whole_level_as_tables_and_views(edition: Any) -> None:
+    rig = AccessRig(edition=edition)
+    rig.create("SCHEMA D.EMPTY")
+    spec = {"roleName": "READER", "schemas": [{"name": "D.EMPTY", "level": "Read"}]}
+    plan = asyncio.run(rig.whole_plan({Key("RoleAccess", "n", "reader"): spec}))
+    assert [change.summary for change in plan.access] == ["reads D.EMPTY: future tables and views"]
+    asyncio.run(rig.synced(spec))
+    assert "(future: tables, views)" in run_cli(rig, "access", "schema", "D.EMPTY").output
 
 
 async def test_standard_edition_is_silent_and_is_asked_once() -> None:

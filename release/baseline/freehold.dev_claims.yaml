@@ -106,6 +106,9 @@ spec:
                         type: object
                     required: [hashes]
                     type: object
+                  owned:
+                    additionalProperties: {type: string}
+                    type: object
                   pendingValue:
                     properties:
                       previousExpiry: {format: date-time, type: string}

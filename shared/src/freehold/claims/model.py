@@ -523,6 +523,10 @@ class AttachmentRecord(LifecycleRecord):
     """True if a credential was disabled outside Freehold. It is then not replaced after its expiry."""
     user_created_on: int | None = None
     """For a credential, the creation time of its user in Unix milliseconds. It finds the user after a rename."""
+    owned: dict[str, str] | None = None
+    """For the ownership of all objects, the creation times of those that have had the owner, in Unix milliseconds and
+    separated by spaces. The key is a hash of the owner. Such an object is not transferred again.
+    """
 
     @property
     def unfinished(self) -> bool:
@@ -531,8 +535,8 @@ class AttachmentRecord(LifecycleRecord):
         return super().unfinished or is_replacing_value
 
     def for_marker(self) -> Self:
-        """Omit the known values, which change twice with each update."""
-        return self.model_copy(update={"known_values": None})
+        """Omit the known values, which change twice with each update, and the times of the owned objects."""
+        return self.model_copy(update={"known_values": None, "owned": None})
 
     def named_objects(self, identity: Identity) -> list[Identity]:
         """Return the objects that the attached values name, each after its database and schema.

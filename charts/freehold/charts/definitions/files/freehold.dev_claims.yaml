@@ -515,6 +515,13 @@ spec:
                     description: For a credential, the creation time of its user in Unix milliseconds. It finds the user after
                       a rename.
                     format: int64
+                  owned:
+                    type: object
+                    description: For the ownership of all objects, the creation times of those that have had the owner, in
+                      Unix milliseconds and separated by spaces. The key is a hash of the owner. Such an object is not transferred
+                      again.
+                    additionalProperties:
+                      type: string
                 type: object
               grant:
                 description: Record of a grant rule.

@@ -49,12 +49,13 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'Transfers ownership of an object, or of all existing or future objects in a database or schema. Objects
-          owned by
+        description: 'Transfers ownership of an object, or of all existing or future objects in a database or schema. A named
+          object
 
-          a role other than Freehold''s are transferred only if managementPolicies.adoptionPolicy is adopt. After a later
+          that a role other than Freehold''s owns is transferred only if managementPolicies.adoptionPolicy is adopt. After
+          a
 
-          change of the owner, replacedPolicy must be Follow.'
+          later change of its owner, replacedPolicy must be Follow.'
         required:
         - spec
         properties:
@@ -65,9 +66,9 @@ spec:
           metadata:
             type: object
           spec:
-            description: Transfers ownership of an object, or of all existing or future objects in a database or schema. Objects
-              owned by a role other than Freehold's are transferred only if managementPolicies.adoptionPolicy is adopt. After
-              a later change of the owner, replacedPolicy must be Follow.
+            description: Transfers ownership of an object, or of all existing or future objects in a database or schema. A
+              named object that a role other than Freehold's owns is transferred only if managementPolicies.adoptionPolicy
+              is adopt. After a later change of its owner, replacedPolicy must be Follow.
             properties:
               providerRef:
                 description: ProviderConfig that supplies the account and credentials. Defaults to the one in the annotation
@@ -453,8 +454,9 @@ spec:
                   message: objectTypePlural SCHEMAS requires inDatabase or inDatabaseRef
                   rule: self.objectTypePlural != 'SCHEMAS' || (!has(self.inSchema) && !has(self.inSchemaRef))
               all:
-                description: Selects all existing objects of a type. Each object is transferred separately, and new objects
-                  are transferred at the next resync. Once the object exists, an edit must resolve to the same object.
+                description: Selects all existing objects of a type. Each is transferred once, and a new or replaced one at
+                  the next resync. The objects of other roles are transferred if the namespace may adopt. Those that another
+                  resource manages are skipped. Once the object exists, an edit must resolve to the same object.
                 properties:
                   objectTypePlural:
                     description: Type of the objects, in plural form, such as TABLES. For HYBRID TABLES, use TABLES.

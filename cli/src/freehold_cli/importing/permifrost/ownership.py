@@ -73,7 +73,9 @@ def _without_overlaps(file: PermifrostFile, listed: list[_Owned]) -> list[_Owned
 def _grant_ownership(owned: _Owned) -> ImportedResource:
     named = tuple(each for each in owned.parts if each != WILDCARD)
     name = (owned.role, "owns", *named)
-    target: dict[str, Any] = {"objectType": owned.type, "objectName": join_exact(named)}
+    # Like Permifrost, the resource also transfers an object that another role has rebuilt.
+    follows = {"managementPolicies": {"replacedPolicy": "Follow"}}
+    target: dict[str, Any] = {"objectType": owned.type, "objectName": join_exact(named), **follows}
     if named != owned.parts:
         container = {"inSchema": join_exact(named)} if named[1:] else {"inDatabase": named[0]}
         target, name = {"all": {"objectTypePlural": f"{owned.type}S", **container}}, (*name, f"{owned.type}S")

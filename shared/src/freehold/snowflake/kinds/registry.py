@@ -8,6 +8,7 @@ from functools import cache
 from freehold.api.common import WaitingFor
 from freehold.api.model import Model, nested_model
 from freehold.api.resource import Domain
+from freehold.base.identity import Identity, Name
 from freehold.snowflake.kinds.common.discovery import declared_kinds
 from freehold.snowflake.model.kind import InvalidKind, Kind
 from freehold.snowflake.model.property import spec_fields
@@ -55,3 +56,9 @@ def wait_for_object(object_type: str, name: str, reason: str | None = None) -> W
 def kinds_in_domain(domain: Domain) -> tuple[Kind, ...]:
     """Return the kinds that the controller of a domain reconciles."""
     return tuple(kind for kind in KINDS.values() if kind.domain is domain)
+
+
+def object_identity(account: str, object_type: str, name: Name) -> Identity:
+    """Return the identity of an object, given its type as written in ALTER or GRANT."""
+    classes = (kind.object_class for kind in KINDS.values() if object_type in (kind.object_type, kind.securable))
+    return Identity(account, next(classes, object_type), name)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from functools import partial
+from typing import NamedTuple
 
 from freehold.api.blocked import Blocked
 from freehold.api.reasons import Reason
@@ -16,23 +18,34 @@ from freehold.claims.acquire import check_liveness
 from freehold.claims.model import Claim, ClaimSpec, Holder
 from freehold.claims.rules import Liveness
 from freehold.claims.store import ClaimStore
+from freehold.kube.objects import Object
 from freehold.snowflake.grants.object_scope import parse_bulk_ownership
+from freehold.snowflake.grants.owned_times import OwnedTimes
 from freehold.snowflake.grants.rows import matches_securable, show_grants_on
-from freehold.snowflake.kinds.registry import KINDS, wait_for_object
+from freehold.snowflake.kinds.registry import KINDS, object_identity, wait_for_object
 from freehold.snowflake.model.capabilities import query_names
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation, Row
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
-from freehold.snowflake.model.steps import Step
+from freehold.snowflake.model.steps import FieldDiff, Step
 from freehold.snowflake.observer.object_listings import list_objects
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner import diff, hashes
+from freehold.snowflake.planner.grants.listings import milliseconds
 from freehold.snowflake.planner.state import has_pending_create, matches_ownership
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.remedies import account_grant_remedy
 
 ObserverFactory = Callable[[Name | Binding], Observer]
+
+
+class ExternalTransfer(NamedTuple):
+    """The ownership of an object that was transferred outside Freehold."""
+
+    target: Target
+    observed: Observation
+    difference: FieldDiff
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +58,10 @@ class OwnershipBatch:
         claims: Live claims of the examined objects, by hash. None if there is no claim.
         total: Number of objects.
         remaining: Number of objects that are left for later.
+        owned: The record of the objects that have had the declared owner.
+        times: Creation times of all objects in milliseconds, by hash.
+        with_owner: Hashes of the objects that are known to have the declared owner.
+        transferred: The examined objects that have had the declared owner, and now have another one.
     """
 
     identities: tuple[Identity, ...]
@@ -52,6 +69,10 @@ class OwnershipBatch:
     claims: Mapping[str, Claim | None] = field(default_factory=dict)
     total: int = 0
     remaining: int = 0
+    owned: OwnedTimes = field(default_factory=OwnedTimes)
+    times: Mapping[str, int] = field(default_factory=dict)
+    with_owner: frozenset[str] = frozenset()
+    transferred: tuple[ExternalTransfer, ...] = ()
 
 
 async def _list_ownership_grants(name: Name | Binding, observer_for: ObserverFactory) -> dict[Binding, Row] | None:
@@ -82,39 +103,107 @@ async def expand_identities(
     visited: Collection[str] = (),
     limit: int | None = None,
     refused: Collection[tuple[str, ...]] = (),
+    cached_claim: Callable[[str], Object | None] = lambda _name: None,
+    takes_back: bool = False,
 ) -> OwnershipBatch:
     """Compute the identities that a resource must claim. The spec's references must be resolved.
 
     Snowflake is queried only for the ownership of all objects, and cached rows read after `not_before` (monotonic) are
-    acceptable. At most `limit` objects are examined, and none whose hash is in `visited` or that is in one of the
-    `refused` schemas. Raises the errors of `list_objects`, and ApiError if a claim cannot be read.
+    acceptable. At most `limit` objects are examined, and none whose hash is in `visited`, that is in one of the
+    `refused` schemas or that has a `cached_claim`. An object that was transferred by hand is claimed only with
+    `takes_back`. Raises the errors of `list_objects`, and ApiError if a claim cannot be read.
     """
     if not declared or (transfers := await _list_ownership_grants(declared[0].name, observer_for)) is None:
         return OwnershipBatch(tuple(sorted(declared)))
     kind = observer_for(declared[0].name).kind
     rows = {replace(declared[0], name=name): row for name, row in transfers.items()}
-    own = {each.name: each.spec for each in await store.list_by_holder(holder)}
-    skipped = {name for name in transfers if name.names[0][1].parts[:2] in refused}
+    own = {claim.name: claim.spec for claim in await store.list_by_holder(holder)}
+    owned = _read_owned_times(own.get(declared[0].hash), kind, spec)
+    times = _creation_times(rows)
+    with_owner = {
+        identity.hash for identity, row in rows.items() if _has_declared_owner(kind, spec, row, own.get(identity.hash))
+    }
     pending = [
-        each
-        for each, row in rows.items()
-        if each.hash not in visited
-        and each.name not in skipped
-        and not _has_declared_owner(kind, spec, row, own.get(each.hash))
+        identity
+        for identity in rows
+        if identity.hash not in visited
+        and identity.hash not in with_owner
+        and not _is_skipped(_owned_object(kind, identity), refused, cached_claim)
     ]
-    claims = await store.read_all([each.hash for each in pending[:limit]])
-    to_claim, released = set(declared), set[str]()
+    # Only the last batch reports, so the objects that may have been transferred by hand come last.
+    pending.sort(key=lambda identity: times.get(identity.hash) in owned)
+    claims = await store.read_all([identity.hash for identity in pending[:limit]])
+    to_claim = set(declared)
+    released = set[str]()
+    transferred = []
     for identity in pending[:limit]:
         claim = claims[identity.hash]
         own_claim = claim if claim and claim.spec.holder.is_same(holder) else None
-        if claim and not own_claim and await check_liveness(store, claim) is not Liveness.FREE:
+        if await _is_claimed_by_another(store, _owned_object(kind, identity), None if own_claim else claim):
             continue
-        if await _is_owner_changed_externally(observer_for(identity.name), spec, own_claim, not_before):
+        observer = observer_for(identity.name)
+        was_owned = not takes_back and times.get(identity.hash) in owned
+        if was_owned and (transfer := await _find_transfer(observer, spec)):
+            transferred.append(transfer)
+        elif await _is_owner_changed_externally(observer, spec, own_claim, not_before):
             released.add(identity.hash)
         else:
             to_claim.add(identity)
-    left_alone = frozenset(each.hash for each in rows.keys() - to_claim) - released
-    return OwnershipBatch(tuple(sorted(to_claim)), left_alone, claims, len(rows), len(pending) - len(claims))
+    return OwnershipBatch(
+        identities=tuple(sorted(to_claim)),
+        left_alone=frozenset(identity.hash for identity in rows.keys() - to_claim) - released,
+        claims=claims,
+        total=len(rows),
+        remaining=len(pending) - len(claims),
+        owned=owned,
+        times=times,
+        with_owner=frozenset(with_owner | released),
+        transferred=tuple(transferred),
+    )
+
+
+def _read_owned_times(claim: ClaimSpec | None, kind: Kind, spec: SnowflakeSpec) -> OwnedTimes:
+    """Return the times that the claim on all objects has for the owner in the spec."""
+    record = claim.attachment.owned if claim and claim.attachment else None
+    return OwnedTimes.parse(record, hashes.desired_value_hash(kind, spec) or "")
+
+
+def _creation_times(rows: Mapping[Identity, Row]) -> dict[str, int]:
+    """Return the creation times in milliseconds of the objects that have one, by the hashes of their identities."""
+    times = ((identity.hash, row.get("created_on")) for identity, row in rows.items())
+    return {key: milliseconds(time) for key, time in times if isinstance(time, datetime)}
+
+
+def _owned_object(kind: Kind, ownership: Identity) -> Identity:
+    """Return the identity of the object in the ownership of one object."""
+    owned_object = kind.owned_object(ownership.name)
+    return object_identity(ownership.account, *owned_object) if owned_object else ownership
+
+
+def _is_skipped(
+    target: Identity, refused: Collection[tuple[str, ...]], cached_claim: Callable[[str], Object | None]
+) -> bool:
+    """Return True for an object in a refused schema, and for one that the cache shows with a resource of its own."""
+    claim = cached_claim(target.hash)
+    return target.parts[:2] in refused or (claim is not None and not claim.spec.get("released"))
+
+
+async def _is_claimed_by_another(store: ClaimStore, target: Identity, ownership_claim: Claim | None) -> bool:
+    """Return True if another resource manages an object, or holds the claim on its ownership.
+
+    A Table could no longer alter its table after a transfer.
+    """
+    if ownership_claim and await check_liveness(store, ownership_claim) is not Liveness.FREE:
+        return True
+    claim = await store.read(target.hash)
+    return claim is not None and not claim.spec.released
+
+
+async def _find_transfer(observer: Observer, spec: SnowflakeSpec) -> ExternalTransfer | None:
+    """Return the difference between the owner of an object and the spec, or None if there is none."""
+    observed = await observer.observe("shallow")
+    diffs = diff.diff_fields(observer.kind, spec, observed, tracked=()) if observed else ()
+    return ExternalTransfer(observer.target, observed, diffs[0]) if observed and diffs else None
 
 
 def _has_declared_owner(kind: Kind, spec: SnowflakeSpec, row: Row, claim: ClaimSpec | None) -> bool:

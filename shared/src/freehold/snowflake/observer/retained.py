@@ -10,7 +10,7 @@ from freehold.claims.acquire import belongs_to
 from freehold.claims.model import Claim, ClaimSpec
 from freehold.claims.store import ClaimLister, ClaimStore
 from freehold.kube.objects import Key, Object
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, object_identity
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, RequiredCells
 from freehold.snowflake.model.property import Target
@@ -22,12 +22,6 @@ from freehold.snowflake.sql import bindings
 
 ClaimReader = Callable[[str], Awaitable[Claim | None]]
 """Returns the claim with an identity hash from a live read, or None."""
-
-
-def object_identity(account: str, object_type: str, name: Name) -> Identity:
-    """Return the identity of an object, given its type as written in ALTER or GRANT."""
-    classes = (kind.object_class for kind in KINDS.values() if object_type in (kind.object_type, kind.securable))
-    return Identity(account, next(classes, object_type), name)
 
 
 def protected_object(kind: Kind, claim: ClaimSpec) -> Identity | None:

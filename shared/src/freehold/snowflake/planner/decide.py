@@ -750,6 +750,8 @@ def _decide_after_pending_create(subject: ReconcileInput, observed: Observation)
 
 def _block_unmanaged(subject: ReconcileInput, observed: Observation) -> Blocked:
     """Report an object of another user, which either replaced ours or had the name first."""
+    if subject.kind.owned_object(subject.target.binding):
+        return _block_other_owner(subject, observed)
     if subject.ownership is not None:
         return Blocked(
             Reason.REPLACED,
@@ -761,6 +763,19 @@ def _block_unmanaged(subject: ReconcileInput, observed: Observation) -> Blocked:
         Reason.RESOURCE_ALREADY_EXISTS,
         f"{subject} already exists{owner}, and is not managed by Freehold.",
         remedy=f"Use another name, or {_ADOPT_HINT}.",
+    )
+
+
+def _block_other_owner(subject: ReconcileInput, observed: Observation) -> Blocked:
+    """Report an ownership grant that would take its object from another role."""
+    was_owned = subject.ownership is not None
+    policy = replacement_hint(subject.kind) if was_owned else _ADOPT_HINT
+    cause = "was replaced or transferred outside Freehold, and " if was_owned else ""
+    return Blocked(
+        Reason.REPLACED if was_owned else Reason.RESOURCE_ALREADY_EXISTS,
+        f"{subject} is not sent, because the object {cause}is owned by {observed.row['grantee_name']}.",
+        remedy=f"Have that role transfer it to {subject.role}, or {policy}, which needs Adopt in allowedOperations of "
+        "the ProviderConfig.",
     )
 
 

@@ -7,40 +7,50 @@
 - *Consent* is the permission of another namespace to grant on its objects. That namespace can withdraw it.
 
 An object has only one owner, so the ownership of all objects in a container needs a claim for each. One reconcile
-handles a batch of them.
+handles a batch of them. Each new or replaced object is transferred once. A later transfer by hand is only reported, and
+an object that another resource claims is skipped.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import ClassVar
 
 from freehold.admission.grant_rules import named_actions, rule_of
 from freehold.admission.owners import OwnerLookup
+from freehold.admission.permissions import permissions_of
+from freehold.api import access
 from freehold.api.common import WaitingFor
 from freehold.api.reasons import Reason
 from freehold.base.identity import Binding, Identity
 from freehold.base.text import with_article
-from freehold.claims.model import CLAIM, Claim
+from freehold.claims.model import CLAIM, AttachmentRecord, Claim
 from freehold.claims.renames import NameChange
 from freehold.kube.objects import Key
 from freehold.snowflake.grants.grant import Grantee
 from freehold.snowflake.grants.object_scope import parse_bulk_ownership
+from freehold.snowflake.kinds.registry import object_identity
 from freehold.snowflake.model.touched import TouchedObject, touched_objects
-from freehold.snowflake.observer.grants import OwnershipBatch, expand_bulk_ownership, expand_identities
-from freehold.snowflake.observer.retained import object_identity
+from freehold.snowflake.observer.grants import (
+    ExternalTransfer,
+    OwnershipBatch,
+    expand_bulk_ownership,
+    expand_identities,
+)
 from freehold.snowflake.planner.grants.reports import refused_in_schema
-from freehold.snowflake.planner.state import ReconcileInput, ReportDrift
+from freehold.snowflake.planner.state import InSync, ReconcileInput, ReportDrift
 from freehold.snowflake.tenancy.consent import Consent
+from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.snowflake.managed.base import consent
 from freehold_controllers.snowflake.managed.base.claims import HeldClaims, acquire_claims, list_claims_if_unknown
 from freehold_controllers.snowflake.managed.base.context import Dependencies, ManagedResource, as_holder
 from freehold_controllers.snowflake.managed.base.errors import run_all
-from freehold_controllers.snowflake.managed.base.handler import ClaimedResource, Outcome
+from freehold_controllers.snowflake.managed.base.handler import ClaimedResource, Outcome, ReconcileContext
 from freehold_controllers.snowflake.managed.base.prepare import PreparedResource
 from freehold_controllers.snowflake.managed.base.removed_claim import RemovedClaim
-from freehold_controllers.snowflake.managed.base.status import warn_owner_mismatch
+from freehold_controllers.snowflake.managed.base.status import ObjectResult, warn_owner_mismatch
 from freehold_controllers.snowflake.managed.grants.future_grants import report_overriding_schemas
 from freehold_controllers.snowflake.managed.grants.grantees import check_grantees_owned
 from freehold_controllers.snowflake.managed.objects.converge import ConvergeObject
@@ -92,6 +102,8 @@ class OwnershipHandler(ObjectHandler):
             visited=deps.work.of(managed.resource).visited,
             limit=OWNERSHIP_BATCH,
             refused=refused,
+            cached_claim=lambda name: deps.reflectors[CLAIM.kind].store.get(("", name)),
+            takes_back=_takes_back(prepared),
         )
         claims = await self._acquire_batch(prepared, ownership_grant, listed)
         if not _is_future_ownership(ownership_grant):
@@ -138,25 +150,64 @@ class OwnershipHandler(ObjectHandler):
         await check_grantees_owned(prepared, [Grantee.role(owner.name) for owner in owners])
         # The claim on all objects only keeps a second resource from declaring the same.
         handles = [handle for handle in claimed.handles if not parse_bulk_ownership(handle.spec.identity.identity.name)]
-        is_on_all_objects = len(handles) < len(claimed.handles)
-        operations: list[Operation] = [_ConvergeOwnership(ctx, claimed, handle) for handle in handles]
-        operations += [RemoveObject(claim) for claim in removed]
+        on_all_objects = next((handle for handle in claimed.handles if handle not in handles), None)
+        takes_from_others = on_all_objects is not None and _may_adopt(prepared)
+        transfers = [
+            _ConvergeOwnership(ctx, claimed, handle, takes_from_others=takes_from_others) for handle in handles
+        ]
+        operations: list[Operation] = [*transfers, *(RemoveObject(claim) for claim in removed)]
         batch = self._batch
         progress = f"{ctx.writer}: checked {batch.total - batch.remaining} of {batch.total} objects"
         with ctx.deps.work.of(ctx.writer.resource).batch(batch.claims, batch.remaining, progress):
-            results = await run_all([operation.apply for operation in operations])
-            if is_on_all_objects:
+            try:
+                results = await run_all([operation.apply for operation in operations])
+            finally:
+                if on_all_objects:
+                    await self._record_owned(on_all_objects, transfers)
+            if on_all_objects:
                 # The objects of a batch differ each time, so only their drift is reported.
-                outcome = Outcome([result for result in results if result and isinstance(result.decision, ReportDrift)])
+                drifted = [result for result in results if result and isinstance(result.decision, ReportDrift)]
+                outcome = Outcome([*drifted, *map(_report_transfer, batch.transferred)])
             else:
                 outcome = self._outcome(prepared, results)
         await report_overriding_schemas(ctx, prepared)
         return outcome
 
+    async def _record_owned(self, on_all_objects: ClaimHandle, transfers: Sequence[_ConvergeOwnership]) -> None:
+        """Write to the claim on all objects which of them have had the declared owner."""
+        batch = self._batch
+        done = {transfer.handle.spec.identity.identity.hash for transfer in transfers if transfer.is_in_sync}
+        owned = batch.owned.update(batch.times, batch.with_owner | done)
+        await on_all_objects.update_record(AttachmentRecord, owned=owned.format())
+
     async def observe(self, prepared: PreparedResource) -> Outcome:
         """Observe the owner of each object that an observe-only resource names, or that is in its container."""
         names = await expand_bulk_ownership(prepared.resolved.names, prepared.client_for)
         return await self._observe_names(prepared, names)
+
+
+def _may_adopt(prepared: PreparedResource) -> bool:
+    """Return True if the ProviderConfig allows the namespace to take objects that other roles own."""
+    permissions = permissions_of(prepared.resolved.provider, prepared.managed.key.namespace, prepared.deps.policy)
+    return permissions.allows_operation(access.Operation.ADOPT)
+
+
+def _takes_back(prepared: PreparedResource) -> bool:
+    """Return True if a policy asks to undo a transfer by hand, and the namespace may do that."""
+    policies = prepared.managed.spec.management_policies
+    return (policies.replaced_policy == "Follow" or policies.drift_policy == "correct") and _may_adopt(prepared)
+
+
+def _report_transfer(transfer: ExternalTransfer) -> ObjectResult:
+    """Return the drift of an object that was transferred by hand."""
+    owner = transfer.observed.row["grantee_name"]
+    difference = replace(
+        transfer.difference,
+        message=f"differs, because {transfer.target.binding} was transferred to {owner} outside Freehold",
+        remedy="transfer it back, declare its owner in another GrantOwnership, or set "
+        "managementPolicies.driftPolicy to correct",
+    )
+    return ObjectResult(transfer.target, ReportDrift((difference,)), transfer.observed)
 
 
 async def _was_moved_out(deps: Dependencies, claim: Claim, ownership_grant: Identity) -> bool:
@@ -209,14 +260,40 @@ async def _revoke_future_ownership(claims: Sequence[tuple[RemovedClaim, object]]
 
 
 class _ConvergeOwnership(ConvergeObject):
-    """Gives one object the declared owner."""
+    """Gives one object the declared owner.
+
+    Attributes:
+        is_in_sync: `apply` has observed that owner.
+    """
+
+    def __init__(
+        self, ctx: ReconcileContext, claimed: ClaimedResource, handle: ClaimHandle, *, takes_from_others: bool
+    ) -> None:
+        """With `takes_from_others`, the policies that the spec omits allow the transfer from any role."""
+        super().__init__(ctx, claimed, handle)
+        self.is_in_sync = False
+        self._takes_from_others = takes_from_others
+
+    async def apply(self) -> ObjectResult | None:
+        result = await super().apply()
+        self.is_in_sync = result is not None and isinstance(result.decision, InSync)
+        return result
 
     async def read_inputs(self) -> tuple[ReconcileInput, Mapping[str, str] | None]:
         """Observe the object. Before its first ownership grant, wait until its own resource has created it."""
         # Once ownership is recorded, it no longer depends on the owner role.
         if self.handle.spec.ownership is None:
             await check_ownership_recorded(self.ctx.deps, self.managed, self.handle.spec.identity.identity)
-        return await super().read_inputs()
+        inputs, tracked = await super().read_inputs()
+        if self._takes_from_others:
+            written = inputs.spec.management_policies
+            taking = {
+                "adoption_policy": written.adoption_policy or "adopt",
+                "replaced_policy": written.replaced_policy or "Follow",
+            }
+            spec = inputs.spec.model_copy(update={"management_policies": written.model_copy(update=taking)})
+            inputs = replace(inputs, spec=spec)
+        return inputs, tracked
 
 
 async def check_ownership_recorded(deps: Dependencies, managed: ManagedResource, identity: Identity) -> None:

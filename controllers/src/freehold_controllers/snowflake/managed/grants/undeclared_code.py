@@ -21,9 +21,8 @@ from freehold.claims.model import CLAIM, ClaimSpec
 from freehold.kube.getter import ResourceGetter
 from freehold.snowflake.grants.entries import Inventory, Selector
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant, Grantee
-from freehold.snowflake.kinds.registry import KINDS
+from freehold.snowflake.kinds.registry import KINDS, object_identity
 from freehold.snowflake.observer.grant_listings import GrantReader
-from freehold.snowflake.observer.retained import object_identity
 from freehold.snowflake.planner.grants.decision import Step
 from freehold.snowflake.planner.grants.reports import format_steps
 from freehold.snowflake.tenancy.request import CODE_TYPES, RequiredOperation, runs_code

@@ -141,9 +141,9 @@ def _observe_owner(role_type: str, observation: Observation) -> object:
 
 
 class GrantOwnershipSpec(GranteeSpec):
-    """Transfers ownership of an object, or of all existing or future objects in a database or schema. Objects owned by
-    a role other than Freehold's are transferred only if managementPolicies.adoptionPolicy is adopt. After a later
-    change of the owner, replacedPolicy must be Follow.
+    """Transfers ownership of an object, or of all existing or future objects in a database or schema. A named object
+    that a role other than Freehold's owns is transferred only if managementPolicies.adoptionPolicy is adopt. After a
+    later change of its owner, replacedPolicy must be Follow.
     """
 
     object_type: TransferableType | None = identifying()
@@ -164,8 +164,9 @@ class GrantOwnershipSpec(GranteeSpec):
     a change of the owner first revokes the grant from the previous one.
     """
     all: OwnedObjects | None = identifying()
-    """Selects all existing objects of a type. Each object is transferred separately, and new objects are transferred at
-    the next resync.
+    """Selects all existing objects of a type. Each is transferred once, and a new or replaced one at the next resync.
+    The objects of other roles are transferred if the namespace may adopt. Those that another resource manages are
+    skipped.
     """
     account_role: Annotated[Name, Names("ROLE", "grantTo")] | None = prop(
         "TO ROLE", observe=partial(_observe_owner, "ROLE"), codec=_OWNER_CODECS["ROLE"], reset=KEEP, max_length=255

@@ -166,10 +166,11 @@ async def test_all_tables_are_granted_to_share(rig: ReconcilerRig) -> None:
     assert not rig.sync_error(key)
 
 
-async def test_ownership_of_all_tables_transfers_only_own_tables(rig: ReconcilerRig) -> None:
+async def test_ownership_of_all_tables_transfers_only_own_tables_under_fail_if_exists(rig: ReconcilerRig) -> None:
     for each in ("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R", "GRANT OWNERSHIP ON TABLE D.S.B TO ROLE SYSADMIN"):
         rig.sql(each)
-    key = rig.apply("GrantOwnership", "all", {"all": TABLES, "accountRole": "READER"})
+    policies = {"adoptionPolicy": "fail-if-exists"}
+    key = rig.apply("GrantOwnership", "all", {"all": TABLES, "accountRole": "READER", "managementPolicies": policies})
     assert await rig.reconcile(key, key) == ['GRANT OWNERSHIP ON TABLE "D"."S"."A" TO ROLE "READER"']
     assert rig.sync_error(key).startswith('ResourceAlreadyExists: grant OWNERSHIP ON TABLE "D"."S"."B"')
 

@@ -196,9 +196,15 @@ async def test_object_is_created_if_its_previous_container_does_not_exist() -> N
 
 
 async def test_object_leaves_a_transfer_of_all_objects() -> None:
-    estate = await populated()
+    estate = containers()
+    await estate.settle()
     estate.sql("GRANT ROLE READER TO ROLE R")
+    estate.sql("CREATE TABLE A.S.T (N INT)", "R")
+    # A table that has a resource is skipped, so it is adopted only after its transfer.
     estate.apply("GrantOwnership", "owner", {"accountRole": "READER", "all": IN_S})
+    await estate.settle()
+    columns = [{"name": "N", "type": "INT"}]
+    estate.apply("Table", "table", TABLE | {"columns": columns, "managementPolicies": {"adoptionPolicy": "adopt"}})
     await estate.settle()
     assert (await commit(estate, table=TO_Z), granted(estate)) == ([MOVE], {"A.Z.T"})
 

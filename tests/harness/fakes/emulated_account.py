@@ -84,13 +84,14 @@ class DirectConnection:
 class InProcessAccount:
     """An account with a dedicated engine. Its clock advances on every read, so creation times are unique."""
 
-    def __init__(self) -> None:
-        self._start = 1_800_000_000.0
+    def __init__(self, start: float = 1_800_000_000.0) -> None:
+        """`start` is the account's first time, in seconds since 1970."""
+        self._start = start
         ticks = (self._start + number / 1000 for number in itertools.count())
         self._engine = Engine(clock=ticks.__next__)
         self._engine.add_accounts(SEED)
 
-    def advance(self, seconds: int) -> None:
+    def advance(self, seconds: float) -> None:
         """Advance the account's clock, for example past the end of Time Travel."""
         self._start += seconds
 

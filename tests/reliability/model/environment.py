@@ -213,3 +213,4 @@ class ModelEnvironment:
         else:
             self._skipped_seconds += seconds
         self.kube.advance(timedelta(seconds=seconds))
+        self.listener.on_time_passed(seconds)

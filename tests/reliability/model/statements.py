@@ -88,6 +88,9 @@ class ModelListener:
     def on_late_arrival(self, delayed: DelayedStatement) -> None:
         """Called before a delayed statement is executed."""
 
+    def on_time_passed(self, seconds: float) -> None:
+        """Called after the clocks of the cluster and the controller have advanced."""
+
     def on_claim_write(self, before: Object | None, after: Object | None) -> None:
         """Called when a claim is written."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import itertools
 from collections.abc import Callable, Coroutine, Mapping
+from datetime import datetime
 from typing import Any
 
 from freehold.admission.result import AdmissionResult, Outcome
@@ -159,6 +160,10 @@ class SimulatedUsers:
     @property
     def claims(self) -> list[Object]:
         return [Object(body) for (plural, _, _), body in self._kube.objects.items() if plural == CLAIM.path.plural]
+
+    @property
+    def now(self) -> datetime:
+        return self._kube.clock
 
     def get(self, key: Key) -> Object | None:
         body = self._kube.objects.get(_store_key(key))

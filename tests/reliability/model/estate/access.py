@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Object
@@ -23,10 +23,12 @@ from tests.reliability.model.estate.data import Request
 from tests.reliability.model.estate.manifests import file_of
 from tests.reliability.model.estate.others import Parts
 from tests.reliability.model.estate.resources import (
+    adopts,
     declared_access,
     deletion_policy,
     gives_access,
     has_condition,
+    has_expired,
     is_ready,
     links,
     listed_privileges,
@@ -34,6 +36,7 @@ from tests.reliability.model.estate.resources import (
     privileges_of,
     ready_condition,
     references,
+    until_of,
 )
 from tests.reliability.model.estate.selection import Rule, Selections, named_objects, rules_of, select
 
@@ -84,6 +87,7 @@ class AccessInvariant:
         self._rules: defaultdict[str, set[Rule]] = defaultdict(set)
         self._applied: defaultdict[str, set[Access]] = defaultdict(set)
         self._records: defaultdict[str, dict[Access, Record]] = defaultdict(dict)
+        self._applied_until: dict[str, datetime] = {}
 
     @property
     def _resources(self) -> list[Object]:
@@ -94,12 +98,23 @@ class AccessInvariant:
         """The rules that may have a claim: those that existing resources have ever listed, and orphaned ones."""
         return self._orphaned.union(*(self._rules[each.uid] for each in self._resources))
 
+    @property
+    def _selecting_rules(self) -> set[Rule]:
+        """The `_claimed_rules` without those whose time is over. An edit to the past revokes until it is applied."""
+        selecting = (resource for resource in self._resources if not self._has_ended(resource))
+        return self._orphaned.union(*(self._rules[resource.uid] for resource in selecting))
+
+    def _has_ended(self, resource: Object) -> bool:
+        return has_expired(self._env.users, resource) and resource.uid in self._applied_until
+
     # --- Commits and reconciles ---
 
     def on_commit(self, snapshot: Snapshot) -> None:
         """Record the rules of the resources."""
         for each in self._resources:
             self._rules[each.uid] |= rules_of(each)
+            if self._applied_until.get(each.uid) != until_of(each):
+                self._applied_until.pop(each.uid, None)
             if each.deleting and deletion_policy(self._env.users, each) == "Orphan":
                 self._orphaned |= rules_of(each)
         self._follow(snapshot)
@@ -112,6 +127,10 @@ class AccessInvariant:
         """Record the selection of a resource that is Ready after a reconcile that saw the objects as they are."""
         users, records = self._env.users, self._records[resource.uid]
         named = named_objects(users, snapshot, resource)
+        self._applied_until[resource.uid] = until_of(resource)
+        if has_expired(users, resource):
+            records.clear()
+            return
         selected = select(rules_of(resource), named, snapshot, snapshot.grants) & snapshot.access
         taken = selected & self.foreign
         assert not taken, f"{resource.key} is Ready without adoption, although the role already had {taken}"
@@ -198,6 +217,12 @@ class AccessInvariant:
             self.owned -= cloned
             self.untraceable |= cloned
 
+    def on_time_passed(self, before: Snapshot, after: Snapshot, timed_by_others: Collection[Access]) -> None:
+        """Forget the expired memberships, and those that others have extended until their rules expired."""
+        self._on_change(before, after)
+        if any(has_expired(self._env.users, resource) for resource in self._resources):
+            self.owned.difference_update(timed_by_others)
+
     def _on_change(self, before: Snapshot, after: Snapshot) -> None:
         new = after.grants.keys() - before.grants.keys()
         inherited = {each for each in new if self._comes_from_owned_grant(each, before)}
@@ -217,7 +242,7 @@ class AccessInvariant:
         # A rule that is already applied owns each grant that appears in its selection.
         renamed = after.renamed_since(before)
         appeared = new | restored | {each for each in self.foreign if {each.role, each.on} & renamed}
-        self.foreign -= appeared & self._selections.now(self._claimed_rules, after)
+        self.foreign -= appeared & self._selections.now(self._selecting_rules, after)
         # So does the Released claim of a restored object.
         waiting = {each for each in appeared if each.on in self._displaced}
         self.foreign -= waiting & self._selections.so_far(list(self._selections.ever))
@@ -236,7 +261,7 @@ class AccessInvariant:
         resources = self._resources
         self._selections.update(resources, self._claimed_rules, snapshot, self._displaced)
         for each in resources:
-            if "managementPolicies" in each.spec:
+            if adopts(each):
                 self.foreign -= self._selections.now(rules_of(each), snapshot)
 
     def _records_of(self, access: Access) -> list[Record]:
@@ -291,7 +316,8 @@ class AccessInvariant:
         if record is None or record.names != links(self._env.users, resource):
             return False
         is_displaced = record.exact in self._displaced or access.role in self._displaced
-        return is_displaced and access.privilege in privileges_of(resource) and record.follows(access, snapshot)
+        is_declared = access.privilege in privileges_of(self._env.users, resource)
+        return is_displaced and is_declared and record.follows(access, snapshot)
 
 
 def _current(grants: Collection[Access], snapshot: Snapshot) -> list[str]:

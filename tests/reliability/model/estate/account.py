@@ -8,17 +8,19 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from freehold.base import sql
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
-from freehold_devstack.snowflake.catalog.store import Catalog, RecordChange
+from freehold_devstack.snowflake.catalog.store import Catalog, Grant, RecordChange
 from freehold_devstack.snowflake.engine.engine import Engine
 from freehold_devstack.snowflake.engine.journal import Journal
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from freehold_devstack.snowflake.sql import errors
-from tests.harness.fakes.emulated_account import OUR_ROLE, SEED, InProcessAccount, SqlConnection
+from tests.harness.fakes.clock import START_TIME
+from tests.harness.fakes.emulated_account import OUR_ROLE, SEED, InProcessAccount, SqlConnection, from_milliseconds
 from tests.reliability.model.estate.manifests import NEIGHBORS_TABLE
 
 _TYPES = {
@@ -47,16 +49,29 @@ NEIGHBOR_CHANGES = {
     "grants the role": "GRANT ROLE {role} TO USER {user}",
 }
 
+CHANGES_OF_MEMBERS = {
+    "revokes the role": "REVOKE ROLE {role} FROM USER {user}",
+    "disables the user": "ALTER USER {user} SET DISABLED = TRUE",
+    "grants the role": NEIGHBOR_CHANGES["grants the role"],
+    "grants the role for a time": "GRANT ROLE {role} TO USER {user} FOR INTERVAL '12 HOURS' RESET EXPIRATION",
+    "enables the user": "ALTER USER {user} SET DISABLED = FALSE",
+    "drops the user": "DROP USER {user}",
+}
+"""The changes with which a person locks a user out, or lets it in."""
+
+NEVER = datetime.max.replace(tzinfo=UTC)
+"""The end of a permanent membership."""
+
 
 class EstateAccount(InProcessAccount):
-    """An account in which Freehold's role can also manage users, grants, policies and tags.
+    """An account in which Freehold's role can also manage users, grants, policies and tags. It has the cluster's time.
 
     Attributes:
         listings_time_out: While True, SHOW GRANTS TO fails with 000630 for the roles and users of the manifests.
     """
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__(START_TIME.timestamp())
         self.catalog = self._engine.account(SEED.name).catalog
         self.listings_time_out = False
         self.sql(f"GRANT CREATE USER, MANAGE GRANTS, APPLY MASKING POLICY, APPLY TAG ON ACCOUNT TO ROLE {OUR_ROLE}")
@@ -65,6 +80,16 @@ class EstateAccount(InProcessAccount):
     @property
     def journal(self) -> Journal:
         return self._engine.journal
+
+    @property
+    def elapsed(self) -> float:
+        """The seconds since the start."""
+        return self._start - START_TIME.timestamp()
+
+    def advance(self, seconds: float) -> None:
+        """Advance the clock. The emulator would remove the expired grants only with the next statement."""
+        super().advance(seconds)
+        self.catalog.expire_grants(self._engine.now())
 
     def copy(self) -> EstateAccount:
         """Return an account with the same objects, grants and time, and an empty journal."""
@@ -149,20 +174,37 @@ class Snapshot:
         objects: The live objects by type and name.
         grants: The creation time of each grant in milliseconds, including the grants on dropped objects.
         access: The grants on live objects.
+        expirations: The end of each temporary membership.
     """
 
     instances: Mapping[int, Instance]
     objects: Mapping[tuple[str, tuple[str, ...]], Instance]
     grants: Mapping[Access, int]
     access: frozenset[Access]
+    expirations: Mapping[Access, datetime]
 
     @classmethod
     def take(cls, catalog: Catalog) -> Snapshot:
         """Read the objects whose names begin like those of the manifests."""
         instances = {each.id: each for each in _read_instances(catalog)}
         objects = {(each.type, each.parts): each for each in instances.values() if each.live}
-        grants = dict(_read_grants(catalog, instances))
-        return cls(instances, objects, grants, frozenset(each for each in grants if each.role.live and each.on.live))
+        stored = dict(_read_grants(catalog, instances))
+        grants = {access: grant.created_on for access, grant in stored.items()}
+        live = frozenset(access for access in stored if access.role.live and access.on.live)
+        ends = {access: from_milliseconds(grant.expires_on) for access, grant in stored.items() if grant.expires_on}
+        return cls(instances, objects, grants, live, ends)
+
+    @property
+    def memberships(self) -> set[Access]:
+        return {access for access in self.access if access.on.type == "user"}
+
+    def end_of(self, membership: Access) -> datetime:
+        return self.expirations.get(membership, NEVER)
+
+    def memberships_changed_since(self, before: Snapshot) -> set[Access]:
+        """Return the memberships that are new or have another end."""
+        unchanged = {access for access in before.memberships if before.end_of(access) == self.end_of(access)}
+        return self.memberships - unchanged
 
     def of(self, type_: str) -> list[Instance]:
         """Return the live objects of a type, oldest first."""
@@ -203,12 +245,12 @@ def _read_instances(catalog: Catalog) -> Iterator[Instance]:
             )
 
 
-def _read_grants(catalog: Catalog, instances: Mapping[int, Instance]) -> Iterator[tuple[Access, int]]:
+def _read_grants(catalog: Catalog, instances: Mapping[int, Instance]) -> Iterator[tuple[Access, Grant]]:
     for role in (each for each in instances.values() if each.type == "role"):
         for grant in (*catalog.grants_to(role.id), *catalog.future_grants_to(role.id)):
-            yield Access(role, grant.privilege, instances[grant.on]), grant.created_on
+            yield Access(role, grant.privilege, instances[grant.on]), grant
         for grant in catalog.grants_on(catalog[role.id]):
-            yield Access(role, grant.privilege, instances[grant.to]), grant.created_on
+            yield Access(role, grant.privilege, instances[grant.to]), grant
 
 
 def neighbor_statement(snapshot: Snapshot, change: str) -> str:
@@ -219,4 +261,5 @@ def neighbor_statement(snapshot: Snapshot, change: str) -> str:
             names[type_] = ".".join(oldest.parts)
     tables = (".".join(each.parts) for each in snapshot.of("table"))
     names["ours"] = next((each for each in tables if each.startswith(f"{names['schema']}.TABLE_")), "MISSING")
-    return NEIGHBOR_CHANGES[change].format(theirs=f"{names['schema']}.{NEIGHBORS_TABLE}", **names)
+    statement = (NEIGHBOR_CHANGES | CHANGES_OF_MEMBERS)[change]
+    return statement.format(theirs=f"{names['schema']}.{NEIGHBORS_TABLE}", **names)

@@ -106,7 +106,8 @@ class FinalState:
         resource, users, file = self.resource, self.env.users, grantee_of(file_of(self.resource.key))
         if not gives_access(resource):
             return False
-        name, named = links(users, resource).get(file), resource.spec.get("granteeNamespace")
+        name = links(users, resource).get(file)
+        named = resource.spec.get("granteeNamespace") or resource.spec.get("members", {}).get("namespace")
         claims = (ClaimSpec.model_validate(each.spec) for each in users.claims)
         owners = {each.holder.namespace for each in claims if each.ownership and each.identity.identity.parts == name}
         expected = named or references(resource).get(file, resource.key).namespace
@@ -285,10 +286,9 @@ def assert_final_state(env: ModelEnvironment, observer: Observer) -> None:
 def _assert_applied(env: ModelEnvironment, observer: Observer, resource: Object) -> None:
     snapshot = observer.snapshot
     assert not resource.deleting, f"{resource.key} is Ready, but is being deleted"
-    missing = declared_access(env.users, snapshot, resource) - snapshot.access
-    assert not missing, f"{resource.key} is Ready, but the role lacks {missing}"
+    observer.lockouts.check_missing(resource, declared_access(env.users, snapshot, resource) - snapshot.access)
     if file_of(resource.key) in NAMED:
         instance = object_of(env.users, snapshot, resource)
         assert instance is not None, f"{resource.key} is Ready, but its object does not exist"
-        assert not instance.disabled, f"{resource.key} is Ready, but the user is disabled"
+        observer.lockouts.check_user(resource, instance)
         observer.data.on_ready(resource, instance)

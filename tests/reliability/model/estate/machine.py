@@ -9,6 +9,7 @@ import sys
 from collections import Counter
 from collections.abc import Callable, Container, Sequence
 from dataclasses import replace
+from datetime import datetime, timedelta
 from functools import partial, wraps
 from typing import Any, ClassVar, Concatenate, ParamSpec
 
@@ -20,10 +21,11 @@ from freehold.kube.objects import Key
 from tests.harness.claim_records import without_create_attempt
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import MAX_WAIT
-from tests.reliability.model.estate.account import NEIGHBOR_CHANGES, EstateAccount
+from tests.reliability.model.estate.account import CHANGES_OF_MEMBERS, NEIGHBOR_CHANGES, EstateAccount
 from tests.reliability.model.estate.convergence import assert_final_state
 from tests.reliability.model.estate.manifests import (
     GRANTS,
+    MEMBERSHIPS,
     NAMED,
     NEIGHBORS_TABLE,
     PRIVILEGES,
@@ -46,7 +48,8 @@ from tests.reliability.model.users import NAMESPACES
 MAX_ROUNDS = 16
 """Maximum reconcile rounds until the state must be stable."""
 
-TIME_TRAVEL_SECONDS = 86_400
+DAY_SECONDS = 86_400
+"""The longest step in time. It ends Time Travel, and the memberships with less than a day left."""
 
 PLAN_INTERVAL = max(COMMIT_RUNS // 300, 1)
 """One run in this many checks its plans. That triples the cost of a run, so a long test checks about 300."""
@@ -87,7 +90,17 @@ settings = st.sampled_from((
     ("by_name", False), ("adopt", True), ("force_destroy", True), ("previous_name", None), ("namespace", "m"),
 ))  # fmt: skip
 deletion_settings = st.tuples(st.sampled_from((None, None, "Delete")), st.sampled_from((0, 15)))
-existing_grants = st.sampled_from((None, None, None, *(each for each in NEIGHBOR_CHANGES if each.startswith("grants"))))
+_GRANTS_BY_HAND = [change for change in NEIGHBOR_CHANGES if change.startswith("grants")]
+existing_grants = st.sampled_from((None, None, None, *_GRANTS_BY_HAND))
+grants_by_hand = st.sampled_from(_GRANTS_BY_HAND[:-1])
+lockout_settings = st.sampled_from((("corrects", True), ("disabled", True), ("disabled", False), ("disabled", None)))
+hours_left = st.sampled_from((12, None, 36, 12, None, -12))
+"""The hours until a membership ends, or None if it is permanent. A run never comes close to such an end."""
+member_lists = st.lists(
+    st.tuples(st.sampled_from(MEMBERSHIPS), hours_left), min_size=1, max_size=2, unique_by=lambda each: each[0]
+)
+_LOCKOUTS = ("revokes the role", "disables the user")
+changes_of_members = st.sampled_from((*_LOCKOUTS, *CHANGES_OF_MEMBERS))
 _SUBJECTS = {**{each: each for each in CHANGES}, "neighbor's table": "table"}
 """The type of each object that others change."""
 _CHANGES = [(subject, each) for subject, type_ in _SUBJECTS.items() for each in CHANGES[type_]]
@@ -118,6 +131,10 @@ def _recorded(method: Callable[Concatenate[EstateMachine, P], None]) -> Callable
 
 def _has_grants(machine: EstateMachine) -> bool:
     return machine.files == TOPICS["grants"]
+
+
+def _has_members(machine: EstateMachine) -> bool:
+    return machine.files == TOPICS["users"]
 
 
 def _has_access(machine: EstateMachine) -> bool:
@@ -165,7 +182,7 @@ class EstateMachine(ModelMachine):
             self._loop.close()
 
     @initialize(
-        topic=st.sampled_from(("grants", "grants", "grants", "grants", *TOPICS)),
+        topic=st.sampled_from(("grants", "users", "grants", "grants", "users", "grants", *TOPICS)),
         deletion=deletion_settings,
         by_name=st.booleans(),
         webhook=st.booleans(),
@@ -173,6 +190,9 @@ class EstateMachine(ModelMachine):
         first=st.lists(grants, min_size=1, max_size=3),
         then=st.one_of(st.just(SETTLE), activities),
         planned=st.sampled_from([each == 0 for each in range(PLAN_INTERVAL)]),
+        members=member_lists,
+        disabled=st.sampled_from((False, False, None)),
+        lockouts=st.lists(st.sampled_from(_LOCKOUTS), max_size=2, unique=True),
     )
     @_recorded
     def begin(
@@ -186,10 +206,15 @@ class EstateMachine(ModelMachine):
         first: list[tuple[str, tuple[str, ...]]],
         then: Activity,
         planned: bool = True,
+        members: Sequence[tuple[str, int | None]] = (("assignment", None),),
+        disabled: bool | None = None,
+        lockouts: Sequence[str] = (),
     ) -> None:
         """Create the objects, then the neighbor's `existing` grant, and then the grants and bindings.
 
-        If the run is `planned`, the plan of each of its commits is checked.
+        If the run is `planned`, the plan of each of its commits is checked. `members` has the files that first declare
+        the membership, each with the hours until its end. `disabled` is the user's field. The `lockouts` follow at
+        once, so that all other steps meet them.
         """
         self.files, self._webhook, self._planned = TOPICS[topic], webhook, planned
         default, grace_period = deletion
@@ -197,11 +222,14 @@ class EstateMachine(ModelMachine):
             self.env.users.apply_namespace(each)
             values = {"gracePeriod": f"{grace_period}s", **({"default": default} if default else {})}
             self.env.users.configure_provider(each, values, abandon=False)
-        self._push(Commit({each: Manifest(each in NAMED, by_name=by_name) for each in self.files}))
+        self._push(Commit({each: Manifest(each in NAMED, by_name=by_name, disabled=disabled) for each in self.files}))
         self._sync()
         for resource in self.env.users.resources:
             self._run([resource.key])
-        changes: dict[str, dict[str, Any]] = {each: {"present": True} for each in self.files if each not in GRANTS}
+        changes: dict[str, dict[str, Any]] = {
+            each: {"present": True} for each in self.files if each not in (*GRANTS, *MEMBERSHIPS)
+        }
+        changes |= {file: {"present": True, "until": self._in_hours(hours)} for file, hours in members}
         if _has_grants(self):
             self.observer.change_as_neighbor("replaces its table")
             for file, (target, privileges) in zip(GRANTS, first, strict=False):
@@ -209,6 +237,8 @@ class EstateMachine(ModelMachine):
         if existing:
             self.observer.change_as_neighbor(existing)
         self._commit(changes, then)
+        if _has_members(self) and lockouts:
+            self.lock_out(lockouts, restart=False, then=IDLE)
 
     # --- Commits ---
 
@@ -359,6 +389,68 @@ class EstateMachine(ModelMachine):
         self.env.advance_time(600)
         self._act(then)
 
+    @precondition(_has_grants)
+    @rule(change=grants_by_hand, file=st.sampled_from(GRANTS), declared=grants, between=activities, then=activities)
+    @_recorded
+    def declare_existing(
+        self, change: str, file: str, declared: tuple[str, tuple[str, ...]], between: Activity, then: Activity
+    ) -> None:
+        """Make a grant by hand, and later add a manifest that may declare it."""
+        self.neighbor(change, between)
+        self.grant(file, *declared, "apply first", then)
+
+    # --- Members ---
+
+    @precondition(_has_members)
+    @rule(members=member_lists, alone=st.booleans(), order=orders, then=activities)
+    @_recorded
+    def declare_members(self, members: list[tuple[str, int | None]], alone: bool, order: str, then: Activity) -> None:
+        """Add the membership to some files, or edit its end in them. If they are `alone`, remove the other file."""
+        changes: dict[str, dict[str, Any]] = {file: {"present": False} for file in MEMBERSHIPS if alone}
+        changes |= {file: {"present": True, "until": self._in_hours(hours)} for file, hours in members}
+        self._commit(changes, then, order)
+
+    @precondition(_has_members)
+    @rule(hours=hours_left, between=activities, passes=st.booleans(), then=activities)
+    @_recorded
+    def edit_until(self, hours: int | None, between: Activity, passes: bool, then: Activity) -> None:
+        """Extend, shorten or remove the end of the membership in all files. Then a day may pass."""
+        self._commit({file: {"until": self._in_hours(hours)} for file in MEMBERSHIPS}, between)
+        if passes:
+            self.day_passes(restart=False, then=then)
+
+    @precondition(_has_members)
+    @rule(restart=st.booleans(), then=activities)
+    @_recorded
+    def day_passes(self, restart: bool, then: Activity) -> None:
+        """Let a day pass without a reconcile. With `restart`, the controller was down."""
+        self.env.advance_time(DAY_SECONDS)
+        if restart:
+            self.env.restart()
+        self._act(then)
+
+    @precondition(_has_members)
+    @rule(changes=st.lists(changes_of_members, min_size=1, max_size=2), restart=st.booleans(), then=activities)
+    @_recorded
+    def lock_out(self, changes: Sequence[str], restart: bool, then: Activity) -> None:
+        """Lock the user out by hand, or let it in. With `restart`, the controller was down."""
+        # A statement that is in flight would undo a lock-out that it could not know of, which is unavoidable.
+        self.env.deliver_delayed()
+        for change in changes:
+            self.observer.change_as_neighbor(change)
+        if restart:
+            self.env.restart()
+        self._act(then)
+
+    @precondition(_has_members)
+    @rule(setting=lockout_settings, first=activities, revert=st.booleans(), then=activities)
+    @_recorded
+    def edit_lockout(self, setting: tuple[str, bool | None], first: Activity, revert: bool, then: Activity) -> None:
+        """Make an edit that can end a lock-out, and possibly revert it."""
+        self._commit({file: dict([setting]) for file in ("user", *MEMBERSHIPS)}, first)
+        if revert:
+            self.revert("apply first", then)
+
     # --- Others and the controller ---
 
     @precondition(_has_access)
@@ -380,7 +472,7 @@ class EstateMachine(ModelMachine):
         """Remove the grant resources, or only their first privileges, between a change by others and its reversal."""
         self.others([change], between)
         changes: dict[str, dict[str, Any]] = {}
-        for file in {*GRANTS, "assignment"}.intersection(self.files):
+        for file in {*GRANTS, *MEMBERSHIPS}.intersection(self.files):
             kept = () if whole else self._head.files[file].privileges[1:]
             changes[file] = {"privileges": kept} if kept else {"present": False}
         self._commit(changes, then)
@@ -411,8 +503,7 @@ class EstateMachine(ModelMachine):
         elif event == "collect claims":
             self._collect_claims()
         elif event == "end of Time Travel":
-            self.env.advance_time(TIME_TRAVEL_SECONDS)
-            self.account.advance(TIME_TRAVEL_SECONDS)
+            self.env.advance_time(DAY_SECONDS)
         else:
             self.env.restart()
         self._act(then)
@@ -426,6 +517,9 @@ class EstateMachine(ModelMachine):
     def _file(self, index: int, among: tuple[str, ...] | None = None) -> str:
         files = [each for each in self.files if among is None or each in among]
         return files[index % len(files)]
+
+    def _in_hours(self, hours: int | None) -> datetime | None:
+        return None if hours is None else self.env.users.now + timedelta(hours=hours)
 
     def _statements_of_others(self, subject: str, change: str) -> list[str]:
         type_ = _SUBJECTS[subject]

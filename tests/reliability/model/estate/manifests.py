@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from typing import Any
 
@@ -14,6 +15,8 @@ from tests.reliability.model.users import PREFIX
 GRANT = "GrantPrivilegesToAccountRole"
 ACCESS = "RoleAccess"
 GRANTS = ("grant1", "grant2", "grant3")
+MEMBERSHIPS = ("assignment", "members")
+"""The files that make the user a member of the role. Both may be present."""
 KIND_OF = {
     "database": "Database",
     "schema": "Schema",
@@ -23,6 +26,7 @@ KIND_OF = {
     "policy": "MaskingPolicy",
     "tag": "Tag",
     "assignment": "AccountRoleAssignment",
+    "members": ACCESS,
     "masking": "MaskingPolicyApplication",
     "tagging": "TagAssociation",
     **dict.fromkeys(GRANTS, GRANT),
@@ -36,7 +40,7 @@ TOPICS = {
     "grants": ("database", "schema", "table", "role", *GRANTS),
     "masking": ("database", "schema", "table", "policy", "masking"),
     "tags": ("database", "schema", "table", "tag", "tagging"),
-    "users": ("role", "user", "assignment"),
+    "users": ("role", "user", *MEMBERSHIPS),
 }
 """Files that are declared together."""
 
@@ -59,6 +63,9 @@ class Manifest:
         by_name: The spec names other objects instead of referring to their resources.
         target: For a grant, one of `TARGETS`.
         revokes_undeclared: For a role, `undeclared` is Revoke.
+        corrects: `driftPolicy` is `correct`.
+        disabled: For a user, spec.disabled.
+        until: For a membership, its end.
     """
 
     present: bool = True
@@ -75,6 +82,9 @@ class Manifest:
     target: str = "table"
     privileges: tuple[str, ...] = ("SELECT",)
     revokes_undeclared: bool = False
+    corrects: bool = False
+    disabled: bool | None = None
+    until: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,13 +121,12 @@ class Commit:
 
     def spec(self, file: str) -> dict[str, Any]:
         manifest = self.files[file]
-        policies = {"adoptionPolicy": "adopt"}
-        if file == "table":
+        policies = {"driftPolicy": "correct"} if manifest.corrects else {}
+        if manifest.adopt:
+            policies["adoptionPolicy"] = "adopt"
+        if manifest.adopt and file == "table":
             policies["replacedPolicy"] = "Follow"
-        spec = self._fields(file) | {
-            "deletionPolicy": manifest.deletion_policy,
-            "managementPolicies": policies if manifest.adopt else None,
-        }
+        spec = self._fields(file) | {"deletionPolicy": manifest.deletion_policy, "managementPolicies": policies or None}
         if file in NAMED:
             previous = manifest.previous_name and f"{file.upper()}_{manifest.previous_name}"
             spec |= {"name": self._name(file), "previousName": previous, "access": ACCESS_FOR_ALL}
@@ -133,8 +142,10 @@ class Commit:
         match file:
             case "role" if manifest.revokes_undeclared:
                 return {"undeclared": {"privileges": "Revoke", "members": "Revoke"}}
-            case "database" | "role" | "user":
+            case "database" | "role":
                 return {}
+            case "user":
+                return {"disabled": manifest.disabled}
             case "schema":
                 return link("database", "databaseName", "databaseRef")
             case "table":
@@ -145,12 +156,20 @@ class Commit:
             case "tag":
                 return self._in_schema(file)
             case "assignment":
-                return link("role", "roleName", "roleRef") | link("user", "toUser", "toUserRef")
+                user = link("user", "toUser", "toUserRef")
+                return {**link("role", "roleName", "roleRef"), **user, "until": self._until(file)}
+            case "members":
+                return {**link("role", "roleName", "roleRef"), "members": self._members(file)}
             case "masking":
                 policy = link("policy", "policyName", "policyRef")
                 return {**policy, **link("table", "tableName", "tableRef"), "columnName": "C"}
             case "tagging":
                 return {**link("tag", "tagName", "tagRef"), **self._on_table(file), "tagValue": "v"}
+        return self._grant_fields(file)
+
+    def _grant_fields(self, file: str) -> dict[str, Any]:
+        manifest = self.files[file]
+        link = partial(self._link, file)
         if manifest.target == PATTERN:
             entry = {"type": "TABLE", "name": f"{self._qualified('schema')}.*", "privileges": list(manifest.privileges)}
             return {**link("role", "roleName", "roleRef"), "objects": [entry]}
@@ -165,6 +184,20 @@ class Commit:
         }
         role = link("role", "accountRole", "accountRoleRef")
         return {**role, "privileges": list(manifest.privileges), "onSchemaObject": targets[manifest.target]}
+
+    def _members(self, file: str) -> dict[str, Any]:
+        """Return spec.members of a RoleAccess. A member is always named, and so is its namespace if that is another."""
+        name = self._name("user")
+        until = self._until(file)
+        members: dict[str, Any] = {"temporaryUsers": [{"name": name, "until": until}]} if until else {"users": [name]}
+        namespace = self.files["user"].namespace
+        if namespace != self.files[file].namespace:
+            members["namespace"] = namespace
+        return members
+
+    def _until(self, file: str) -> str | None:
+        until = self.files[file].until
+        return f"{until:%Y-%m-%dT%H:%M:%SZ}" if until else None
 
     def _link(self, file: str, other: str, name_field: str, ref_field: str) -> dict[str, Any]:
         """Return the field with which one file names the object of another, or refers to its resource."""
@@ -197,8 +230,8 @@ def containers_of(file: str) -> tuple[str, ...]:
 
 
 def grantee_of(file: str) -> str:
-    """Return the file that declares the grantee of a grant or an assignment."""
-    return "user" if file == "assignment" else "role"
+    """Return the file that declares the grantee of a grant or a membership."""
+    return "user" if file in MEMBERSHIPS else "role"
 
 
 def file_of(key: Key) -> str:
@@ -207,5 +240,5 @@ def file_of(key: Key) -> str:
 
 
 def target_of(key: Key) -> str:
-    """Return the target of a grant resource, or `user` for a role assignment."""
-    return TARGETS[int(key.name[-1])] if key.kind in (GRANT, ACCESS) else "user"
+    """Return the target of a grant resource, or `user` for a membership."""
+    return TARGETS[int(key.name[-1])] if file_of(key) in GRANTS else "user"

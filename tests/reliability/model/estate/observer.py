@@ -11,11 +11,23 @@ from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.access import AccessInvariant
-from tests.reliability.model.estate.account import GRANTEE_LISTING, EstateAccount, Snapshot, neighbor_statement
+from tests.reliability.model.estate.account import (
+    GRANTEE_LISTING,
+    NEVER,
+    Access,
+    EstateAccount,
+    Snapshot,
+    neighbor_statement,
+)
 from tests.reliability.model.estate.data import DataInvariant, Request, removes_protection
-from tests.reliability.model.estate.manifests import ACCESS, GRANT, file_of, target_of
+from tests.reliability.model.estate.lockouts import LockoutInvariant
+from tests.reliability.model.estate.manifests import ACCESS, GRANT, GRANTS, MEMBERSHIPS, file_of, target_of
 from tests.reliability.model.estate.resources import (
+    adopts,
+    corrects_lockouts,
     gives_access,
+    has_condition,
+    has_expired,
     is_ready,
     listed_privileges,
     object_of,
@@ -51,6 +63,18 @@ SITUATIONS = (
     "user disabled",
     "protection kept",
     "data dropped",
+    "revoked membership is kept",
+    "disabled user is kept",
+    "dropped user is kept",
+    "lock-out is corrected on request",
+    "temporary membership is granted",
+    "membership is extended",
+    "membership is shortened",
+    "membership becomes permanent",
+    "membership is revoked by an edit to the past",
+    "membership expires",
+    "expired entry is Ready",
+    "expired membership is granted after an edit",
 )
 """The situations that the random runs must reach."""
 
@@ -72,8 +96,10 @@ class Observer(ModelListener):
         self.snapshot = Snapshot.take(account.catalog)
         self.data = DataInvariant(env)
         self.access = AccessInvariant(env, self.data.displaced)
+        self.lockouts = LockoutInvariant(env)
         self.listings_timed_out = self.collecting = False
-        # Counts the changes of names and objects. A reconcile may have missed one that is later than its listings.
+        # Counts the changes of names and objects, and those of members that Freehold has not made. A reconcile may
+        # have missed one that is later than its listings.
         self._version = self._version_at_start = 0
         self._reconciled: dict[str, int] = {}
         self.reached: set[str] = set()
@@ -83,11 +109,13 @@ class Observer(ModelListener):
         self._resumed: set[Key] = set()
         self._unprotected: set[Key] = set()
         self._names: dict[int, list[str]] = {}
+        self._expired: set[Access] = set()
 
     def on_commit(self) -> None:
         """Record the state of the resources after the user has changed them."""
         self.access.on_commit(self.snapshot)
-        self.data.adopters.update(each.uid for each in self._env.users.resources if "managementPolicies" in each.spec)
+        self.lockouts.on_commit(self.snapshot)
+        self.data.adopters.update(each.uid for each in self._env.users.resources if adopts(each))
 
     def begin_reconciles(self) -> None:
         self._version_at_start = self._version
@@ -109,14 +137,32 @@ class Observer(ModelListener):
         for resource in filter(None, map(users.get, finished)):
             listed = self._reconciled.get(resource.uid) if resync else self._version_at_start
             self._reconciled[resource.uid] = self._version
-            if faulty or listed != self._version or not gives_access(resource):
-                continue
-            if all(each and is_ready(each) for each in (resource, *map(users.get, references(resource).values()))):
-                self.access.on_reconciled(resource, self.snapshot)
+            if not faulty and listed == self._version:
+                self._on_reconciled(resource)
         self.access.after_reconciles(self.snapshot)
+        self.lockouts.after_reconciles()
         renaming = any("rename" in each.spec for each in self._env.users.claims)
         self._reach("rename with a fault", faulty and renaming)
         self._reach("table replaced during a reconcile", self.data.racing - self.data.namespaces.keys())
+
+    def _on_reconciled(self, resource: Object) -> None:
+        """Pass on a resource whose reconcile saw the account as it is."""
+        users = self._env.users
+        file = file_of(resource.key)
+        if has_condition(resource, "DriftDetected"):
+            user = object_of(users, self.snapshot, resource)
+            self._reach("revoked membership is kept", file in MEMBERSHIPS and self.lockouts.kept(self.snapshot))
+            self._reach("disabled user is kept", file == "user" and user and user.disabled)
+            self._reach("dropped user is kept", file == "user" and not user)
+        if not all(each and is_ready(each) for each in (resource, *map(users.get, references(resource).values()))):
+            return
+        if gives_access(resource):
+            self.access.on_reconciled(resource, self.snapshot)
+        if file in MEMBERSHIPS:
+            self.lockouts.on_reconciled(resource, self.snapshot)
+            self._reach("expired entry is Ready", has_expired(users, resource))
+        elif file == "user" and not resource.spec.get("disabled"):
+            self.lockouts.on_user_reconciled(object_of(users, self.snapshot, resource))
 
     def change_as_neighbor(self, change: str) -> None:
         self.execute_as_others(neighbor_statement(self.snapshot, change))
@@ -128,11 +174,24 @@ class Observer(ModelListener):
         before, after = self._refresh()
         self.data.on_change_by_others(before, after)
         self.access.on_change_by_others(statement, before, after)
+        self.lockouts.on_change_by_others(before, after)
+        self._version += "USER" in statement.split()
         owned = {each.on for each in self.access.owned} | {each.role for each in self.access.owned}
         self._reach("grants copied", statement.endswith("COPY GRANTS") and after.access - before.access)
         self._reach("owned grant is renamed by others", owned & after.renamed_since(before))
         self._reach("owned grant is restored", owned & after.restored_since(before))
         self._reach("grant cannot be followed", self.access.untraceable & after.access)
+
+    def on_time_passed(self, seconds: float) -> None:
+        self._account.advance(seconds)
+        before, after = self._refresh() if self.snapshot.expirations else (self.snapshot, self.snapshot)
+        self.access.on_time_passed(before, after, self.lockouts.timed_by_others)
+        self.lockouts.on_time_passed(before, after)
+        for access in before.memberships - after.memberships:
+            self._trace(f"    expired: {access}")
+            self.reached.add("membership expires")
+            self._expired.add(access)
+            self._version += 1
 
     def on_read(self, text: str) -> None:
         if text.startswith("SHOW TABLES"):
@@ -156,7 +215,9 @@ class Observer(ModelListener):
         request, (before, after) = self._requests[write], self._refresh()
         self.data.on_effect(request, before, after, late=self._late)
         self.access.on_effect(request, before, after, late=self._late)
+        self.lockouts.on_effect(request, before, after)
         self._record_statement(request, before, after)
+        self._record_memberships(request, before, after)
 
     def on_resource_write(self, before: Object | None, after: Object) -> None:
         ready = ready_condition(after)
@@ -199,6 +260,7 @@ class Observer(ModelListener):
             return Request.of_released_claim(self._env, write, self.snapshot)
         request = Request.of(self._env, write, self.snapshot, resumed=write.sender in self._resumed)
         self.data.on_send(request)
+        self.lockouts.on_send(request, self.data.managed.get(request.sender.uid))
         if removes_protection(write):
             self._unprotected.add(write.sender)
         return request
@@ -215,8 +277,8 @@ class Observer(ModelListener):
         revoked = before.grants.keys() - after.grants.keys() if write.verb == "REVOKE" else set()
         self._reach("revocation on a renamed object", any(each.on in self.data.displaced for each in revoked))
         self._reach("revocation while listings time out", revoked and self._account.listings_time_out)
-        if write.verb == "REVOKE" and request.sender.kind in (GRANT, ACCESS):
-            grants = [each for each in self._env.users.resources if each.kind in (GRANT, ACCESS) and each.status]
+        if write.verb == "REVOKE" and file_of(write.sender) in GRANTS:
+            grants = [each for each in self._env.users.resources if file_of(each.key) in GRANTS and each.status]
             others = [each for each in grants if each.key != write.sender and _overlap(each, request.sender)]
             self._reach("entry of a RoleAccess is edited", write.sender.kind == ACCESS and not request.sender.deleting)
             self._reach("revocation beside an overlapping grant", others)
@@ -233,6 +295,23 @@ class Observer(ModelListener):
             self._reach("rename back to an earlier name", renamed.parts[-1] in names)
             self._reach("chain of renames", len({*names, renamed.parts[-1]}) > 2)
             names.append(renamed.parts[-1])
+
+    def _record_memberships(self, request: Request, before: Snapshot, after: Snapshot) -> None:
+        sender = request.sender
+        is_edit_to_past = not sender.deleting and has_expired(self._env.users, sender)
+        revoked = before.memberships - after.memberships
+        self._reach("membership is revoked by an edit to the past", revoked and is_edit_to_past)
+        for access in after.memberships_changed_since(before):
+            end = after.end_of(access)
+            if access in before.access:
+                self._reach("membership is shortened", end < before.end_of(access))
+                self._reach("membership is extended", before.end_of(access) < end < NEVER)
+                self._reach("membership becomes permanent", end == NEVER)
+                continue
+            self._reach("temporary membership is granted", end < NEVER)
+            self._reach("expired membership is granted after an edit", access in self._expired)
+            is_corrected = access in self.lockouts.kept(before) and corrects_lockouts(sender)
+            self._reach("lock-out is corrected on request", is_corrected)
 
     def _reach(self, situation: str, condition: object) -> None:
         if condition:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Any
 
 from freehold.api.common import Condition
 from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
-from tests.reliability.model.estate.account import Access, Instance, Snapshot
+from tests.reliability.model.estate.account import NEVER, Access, Instance, Snapshot
 from tests.reliability.model.estate.manifests import ACCESS, GRANT, KIND_OF, NAMED, PATTERN, file_of, target_of
 from tests.reliability.model.estate.others import Parts
 from tests.reliability.model.users import SimulatedUsers
@@ -51,9 +52,27 @@ def listed_privileges(resource: Object) -> frozenset[str]:
     return frozenset(_flattened(resource).get("privileges", ("USAGE",)))
 
 
-def privileges_of(resource: Object) -> frozenset[str]:
+def privileges_of(users: SimulatedUsers, resource: Object) -> frozenset[str]:
     """Return the privileges that a grant resource or role assignment still declares."""
-    return frozenset() if resource.deleting else listed_privileges(resource)
+    return frozenset() if resource.deleting or has_expired(users, resource) else listed_privileges(resource)
+
+
+def until_of(resource: Object) -> datetime:
+    """Return the time at which the access of a resource ends."""
+    until = _flattened(resource).get("until")
+    return datetime.fromisoformat(until) if until else NEVER
+
+
+def has_expired(users: SimulatedUsers, resource: Object) -> bool:
+    return until_of(resource) <= users.now
+
+
+def adopts(resource: Object) -> bool:
+    return "adoptionPolicy" in resource.spec.get("managementPolicies", {})
+
+
+def corrects_lockouts(resource: Object) -> bool:
+    return "driftPolicy" in resource.spec.get("managementPolicies", {})
 
 
 def deletion_policy(users: SimulatedUsers, resource: Object) -> str:
@@ -107,7 +126,7 @@ def declared_access(users: SimulatedUsers, snapshot: Snapshot, resource: Object)
     if target_of(resource.key).startswith("all"):
         securables = [each for each in snapshot.of("table") if each.parts[: len(on.parts)] == on.parts]
     securables += [on] if target_of(resource.key) == PATTERN else []
-    return {Access(role, privilege, each) for privilege in privileges_of(resource) for each in securables}
+    return {Access(role, privilege, each) for privilege in privileges_of(users, resource) for each in securables}
 
 
 def _named(resource: Object) -> dict[str, str]:
@@ -118,5 +137,8 @@ def _named(resource: Object) -> dict[str, str]:
 def _flattened(resource: Object) -> dict[str, Any]:
     for entry in resource.spec.get("objects", ()):
         return {**resource.spec, "privileges": entry["privileges"], "inSchema": entry["name"].removesuffix(".*")}
+    if members := resource.spec.get("members"):
+        (member,) = members.get("temporaryUsers") or [{"name": name} for name in members["users"]]
+        return {**resource.spec, "toUser": member["name"], "until": member.get("until")}
     on = resource.spec.get("onSchemaObject", {})
     return {**resource.spec, **on, **on.get("all", {}), **on.get("future", {})}

@@ -11,7 +11,7 @@ from freehold.kube.objects import Object
 from tests.reliability.model.estate.account import Access, Instance, Snapshot
 from tests.reliability.model.estate.manifests import PATTERN, target_of
 from tests.reliability.model.estate.others import Parts
-from tests.reliability.model.estate.resources import links, listed_privileges
+from tests.reliability.model.estate.resources import has_expired, links, listed_privileges
 from tests.reliability.model.users import SimulatedUsers
 
 
@@ -101,6 +101,8 @@ class Selections:
 
     def kept_by(self, resource: Object, snapshot: Snapshot, displaced: Collection[Instance]) -> set[Access]:
         """Return the grants that a resource may keep: under the names in its spec, and in displaced objects."""
+        if has_expired(self._users, resource):
+            return set()
         named = named_objects(self._users, snapshot, resource)
         named += [each for each in self._named[target_of(resource.key)] if each in displaced]
         return select(rules_of(resource), named, snapshot, self._future_since)

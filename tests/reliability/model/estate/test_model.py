@@ -295,7 +295,7 @@ def test_kept_user_is_not_given_to_a_resource_with_another_name() -> None:
     options = {"by_name": True, "webhook": True, "existing": None, "planned": True}
     steps = [
         step("begin", topic="users", deletion=(None, 0), first=[], **options, then=SETTLE),
-        step("remove_and_restore", file=46, first=SETTLE, renamed=None, resource="b", then=SETTLE),
+        step("remove_and_restore", file=1, first=SETTLE, renamed=None, resource="b", then=SETTLE),
     ]
     run_scenario(EstateMachine(), steps)
 

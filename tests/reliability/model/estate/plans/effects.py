@@ -89,7 +89,8 @@ class _Reader(NamedTuple):
         if isinstance(record, Grant) and self._counts(change, record):
             subject = f"future {record.future} in {self.label(record.on)}" if record.future else self.label(record.on)
             verb = "grant" if change.after else "revoke"
-            yield Effect(verb, subject, f"{record.privilege} for {self.label(record.to)}")
+            until = f" until {record.expires_on}" if change.after and record.expires_on else ""
+            yield Effect(verb, subject, f"{record.privilege} for {self.label(record.to)}{until}")
         elif isinstance(record, CatalogObject) and self._is_live(record.id):
             old = self._settings(change.before) if isinstance(change.before, CatalogObject) else {}
             new = self._settings(record)

@@ -57,11 +57,12 @@ def plan(
         return InterceptedClient(copy, lambda connection, query, tag: connection.execute(query, tag), monotonic)
 
     with (
-        virtual_time(),
+        virtual_time() as clock,
         patch.object(session, "SnowflakeClient", connect),
         patch.object(DryRunClient, "execute", record),
         patch.dict(os.environ, SNOWFLAKE_USER="U", SNOWFLAKE_TOKEN="token"),
     ):
+        clock.elapsed = account.elapsed
         entries = asyncio.run(plan_entries(kube, deep_copy(manifests), **options))
     assert kube is None or kube.objects == stored, "the plan has written to the cluster"
     written = [each.text for each in copy.journal.since() if not each.is_read_only]

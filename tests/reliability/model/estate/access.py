@@ -26,6 +26,7 @@ from tests.reliability.model.estate.resources import (
     adopts,
     declared_access,
     deletion_policy,
+    fails_if_exists,
     gives_access,
     has_condition,
     has_expired,
@@ -72,6 +73,7 @@ class AccessInvariant:
     Attributes:
         owned: Grants that must be revoked when no resource declares them.
         foreign: Grants of others that were there before any rule selected them. They stay until a rule adopts them.
+        declared_later: The foreign grants that a rule could adopt without `adoptionPolicy`.
         untraceable: Grants that Freehold cannot follow. They must be revoked or reported.
     """
 
@@ -79,6 +81,7 @@ class AccessInvariant:
         self._env, self._displaced = env, displaced
         self.owned: set[Access] = set()
         self.foreign: set[Access] = set()
+        self.declared_later: set[Access] = set()
         self.untraceable: set[Access] = set()
         self._selections = Selections(env.users)
         self._orphaned: set[Rule] = set()
@@ -118,6 +121,14 @@ class AccessInvariant:
             if each.deleting and deletion_policy(self._env.users, each) == "Orphan":
                 self._orphaned |= rules_of(each)
         self._follow(snapshot)
+
+    def before_reconcile(self, resource: Object, snapshot: Snapshot) -> None:
+        """Let a resource adopt the existing grants that it declares. One that is never reconciled leaves them alone."""
+        if resource.deleting or fails_if_exists(resource) or has_expired(self._env.users, resource):
+            return
+        declared = self.foreign & self._selections.now(rules_of(resource), snapshot)
+        self.declared_later |= declared
+        self.foreign -= declared
 
     def on_ready(self, resource: Object, snapshot: Snapshot) -> None:
         """Record the access of a resource that has just become Ready."""
@@ -261,7 +272,7 @@ class AccessInvariant:
         resources = self._resources
         self._selections.update(resources, self._claimed_rules, snapshot, self._displaced)
         for each in resources:
-            if adopts(each):
+            if adopts(each) and not has_expired(self._env.users, each):
                 self.foreign -= self._selections.now(rules_of(each), snapshot)
 
     def _records_of(self, access: Access) -> list[Record]:
@@ -272,7 +283,7 @@ class AccessInvariant:
         self.untraceable.add(access)
 
     def _forget(self, access: Access) -> None:
-        for grants in (self.owned, self.foreign, self.untraceable):
+        for grants in (self.owned, self.foreign, self.declared_later, self.untraceable):
             grants.discard(access)
         for records in self._records.values():
             records.pop(access, None)

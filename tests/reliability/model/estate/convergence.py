@@ -16,6 +16,7 @@ from tests.reliability.model.estate.manifests import KIND_OF, NAMED, file_of, gr
 from tests.reliability.model.estate.observer import Observer
 from tests.reliability.model.estate.resources import (
     declared_access,
+    fails_if_exists,
     gives_access,
     is_ready,
     links,
@@ -227,7 +228,7 @@ class FinalState:
 
 def _is_in_the_way(state: FinalState) -> bool:
     if gives_access(state.resource):
-        return state.access_exists
+        return fails_if_exists(state.resource) and state.access_exists
     return state.is_binding or state.name_in_use
 
 

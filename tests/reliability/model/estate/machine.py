@@ -93,6 +93,7 @@ deletion_settings = st.tuples(st.sampled_from((None, None, "Delete")), st.sample
 _GRANTS_BY_HAND = [change for change in NEIGHBOR_CHANGES if change.startswith("grants")]
 existing_grants = st.sampled_from((None, None, None, *_GRANTS_BY_HAND))
 grants_by_hand = st.sampled_from(_GRANTS_BY_HAND[:-1])
+memberships_by_hand = st.sampled_from([change for change in CHANGES_OF_MEMBERS if change.startswith("grants")])
 lockout_settings = st.sampled_from((("corrects", True), ("disabled", True), ("disabled", False), ("disabled", None)))
 hours_left = st.sampled_from((12, None, 36, 12, None, -12))
 """The hours until a membership ends, or None if it is permanent. A run never comes close to such an end."""
@@ -190,6 +191,7 @@ class EstateMachine(ModelMachine):
         first=st.lists(grants, min_size=1, max_size=3),
         then=st.one_of(st.just(SETTLE), activities),
         planned=st.sampled_from([each == 0 for each in range(PLAN_INTERVAL)]),
+        fails_if_exists=st.sampled_from((False, False, True)),
         members=member_lists,
         disabled=st.sampled_from((False, False, None)),
         lockouts=st.lists(st.sampled_from(_LOCKOUTS), max_size=2, unique=True),
@@ -206,6 +208,7 @@ class EstateMachine(ModelMachine):
         first: list[tuple[str, tuple[str, ...]]],
         then: Activity,
         planned: bool = True,
+        fails_if_exists: bool = True,
         members: Sequence[tuple[str, int | None]] = (("assignment", None),),
         disabled: bool | None = None,
         lockouts: Sequence[str] = (),
@@ -222,7 +225,8 @@ class EstateMachine(ModelMachine):
             self.env.users.apply_namespace(each)
             values = {"gracePeriod": f"{grace_period}s", **({"default": default} if default else {})}
             self.env.users.configure_provider(each, values, abandon=False)
-        self._push(Commit({each: Manifest(each in NAMED, by_name=by_name, disabled=disabled) for each in self.files}))
+        manifest = Manifest(by_name=by_name, fails_if_exists=fails_if_exists, disabled=disabled)
+        self._push(Commit({file: replace(manifest, present=file in NAMED) for file in self.files}))
         self._sync()
         for resource in self.env.users.resources:
             self._run([resource.key])
@@ -443,6 +447,17 @@ class EstateMachine(ModelMachine):
         self._act(then)
 
     @precondition(_has_members)
+    @rule(change=memberships_by_hand, members=member_lists, between=activities, then=activities)
+    @_recorded
+    def declare_existing_member(
+        self, change: str, members: list[tuple[str, int | None]], between: Activity, then: Activity
+    ) -> None:
+        """Remove the membership from all files, make it by hand, and declare it again."""
+        self._commit({file: {"present": False} for file in MEMBERSHIPS}, between)
+        self.lock_out([change], restart=False, then=between)
+        self.declare_members(members, alone=True, order="apply first", then=then)
+
+    @precondition(_has_members)
     @rule(setting=lockout_settings, first=activities, revert=st.booleans(), then=activities)
     @_recorded
     def edit_lockout(self, setting: tuple[str, bool | None], first: Activity, revert: bool, then: Activity) -> None:
@@ -601,7 +616,7 @@ class EstateMachine(ModelMachine):
             finished.append(key)
 
         tasks = [reconcile(each) for each in keys]
-        observer.begin_reconciles()
+        observer.begin_reconciles(keys)
         env.run_tasks([*tasks, env.follow_pointers_task()] if follow_pointers else tasks, injector)
         observer.end_reconciles(finished, faulty=injector is not None and injector.triggered, resync=resync)
 

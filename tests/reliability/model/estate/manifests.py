@@ -63,6 +63,7 @@ class Manifest:
         by_name: The spec names other objects instead of referring to their resources.
         target: For a grant, one of `TARGETS`.
         revokes_undeclared: For a role, `undeclared` is Revoke.
+        fails_if_exists: For a grant or a membership, `adoptionPolicy` is `fail-if-exists` unless the file adopts.
         corrects: `driftPolicy` is `correct`.
         disabled: For a user, spec.disabled.
         until: For a membership, its end.
@@ -82,6 +83,7 @@ class Manifest:
     target: str = "table"
     privileges: tuple[str, ...] = ("SELECT",)
     revokes_undeclared: bool = False
+    fails_if_exists: bool = False
     corrects: bool = False
     disabled: bool | None = None
     until: datetime | None = None
@@ -124,6 +126,8 @@ class Commit:
         policies = {"driftPolicy": "correct"} if manifest.corrects else {}
         if manifest.adopt:
             policies["adoptionPolicy"] = "adopt"
+        elif manifest.fails_if_exists and file in (*GRANTS, *MEMBERSHIPS):
+            policies["adoptionPolicy"] = "fail-if-exists"
         if manifest.adopt and file == "table":
             policies["replacedPolicy"] = "Follow"
         spec = self._fields(file) | {"deletionPolicy": manifest.deletion_policy, "managementPolicies": policies or None}

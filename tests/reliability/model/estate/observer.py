@@ -52,6 +52,9 @@ SITUATIONS = (
     "revocation beside an overlapping grant",
     "overlapping grants deleted at once",
     "existing grant needs adoption",
+    "existing grant is declared",
+    "existing membership is declared",
+    "declared existing grant is revoked",
     "owned grant is renamed by others",
     "owned grant is restored",
     "grant cannot be followed",
@@ -117,7 +120,10 @@ class Observer(ModelListener):
         self.lockouts.on_commit(self.snapshot)
         self.data.adopters.update(each.uid for each in self._env.users.resources if adopts(each))
 
-    def begin_reconciles(self) -> None:
+    def begin_reconciles(self, keys: Iterable[Key]) -> None:
+        for resource in filter(None, map(self._env.users.get, keys)):
+            if gives_access(resource):
+                self.access.before_reconcile(resource, self.snapshot)
         self._version_at_start = self._version
         self.data.racing.clear()
         self.data.unobserved.clear()
@@ -158,6 +164,8 @@ class Observer(ModelListener):
             return
         if gives_access(resource):
             self.access.on_reconciled(resource, self.snapshot)
+            subject = "membership" if file in MEMBERSHIPS else "grant"
+            self._reach(f"existing {subject} is declared", self.access.declared_later & self.access.owned)
         if file in MEMBERSHIPS:
             self.lockouts.on_reconciled(resource, self.snapshot)
             self._reach("expired entry is Ready", has_expired(users, resource))
@@ -213,6 +221,8 @@ class Observer(ModelListener):
     def on_executed(self, write: WriteStatement) -> None:
         self._trace(f"    {write}")
         request, (before, after) = self._requests[write], self._refresh()
+        revoked = before.access - after.access if write.verb == "REVOKE" else set()
+        self._reach("declared existing grant is revoked", revoked & self.access.declared_later)
         self.data.on_effect(request, before, after, late=self._late)
         self.access.on_effect(request, before, after, late=self._late)
         self.lockouts.on_effect(request, before, after)

@@ -68,7 +68,12 @@ def has_expired(users: SimulatedUsers, resource: Object) -> bool:
 
 
 def adopts(resource: Object) -> bool:
-    return "adoptionPolicy" in resource.spec.get("managementPolicies", {})
+    return resource.spec.get("managementPolicies", {}).get("adoptionPolicy") == "adopt"
+
+
+def fails_if_exists(resource: Object) -> bool:
+    """Return True if an existing grant is a conflict. By default it is none, because both namespaces may adopt."""
+    return resource.spec.get("managementPolicies", {}).get("adoptionPolicy") == "fail-if-exists"
 
 
 def corrects_lockouts(resource: Object) -> bool:

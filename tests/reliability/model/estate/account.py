@@ -53,7 +53,7 @@ CHANGES_OF_MEMBERS = {
     "revokes the role": "REVOKE ROLE {role} FROM USER {user}",
     "disables the user": "ALTER USER {user} SET DISABLED = TRUE",
     "grants the role": NEIGHBOR_CHANGES["grants the role"],
-    "grants the role for a time": "GRANT ROLE {role} TO USER {user} FOR INTERVAL '12 HOURS' RESET EXPIRATION",
+    "grants the role for a time": "GRANT ROLE {role} TO USER {user} FOR INTERVAL '6 HOURS' RESET EXPIRATION",
     "enables the user": "ALTER USER {user} SET DISABLED = FALSE",
     "drops the user": "DROP USER {user}",
 }

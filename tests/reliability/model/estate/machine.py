@@ -20,9 +20,9 @@ from hypothesis.stateful import initialize, precondition, rule
 from freehold.kube.objects import Key
 from tests.harness.claim_records import without_create_attempt
 from tests.reliability.model.environment import ModelEnvironment
-from tests.reliability.model.estate.access import MAX_WAIT
 from tests.reliability.model.estate.account import CHANGES_OF_MEMBERS, NEIGHBOR_CHANGES, EstateAccount
-from tests.reliability.model.estate.convergence import assert_final_state
+from tests.reliability.model.estate.invariants.access import MAX_WAIT
+from tests.reliability.model.estate.invariants.convergence import assert_final_state
 from tests.reliability.model.estate.manifests import (
     GRANTS,
     MEMBERSHIPS,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 from unittest.mock import AsyncMock, patch
 
@@ -14,9 +15,12 @@ from freehold.claims.confirmation import Tokens
 from freehold.kube.memory import MemoryApi, ScratchApi
 from freehold.kube.objects import Object
 from freehold.snowflake.client.driver import StatementResult
+from freehold.snowflake.grants.expiration import has_passed
 from freehold.snowflake.observer import preflight
 from freehold.snowflake.planner import decide_deletion
-from freehold.snowflake.planner.grants import decision, instances
+from freehold.snowflake.planner import lockouts as object_lockouts
+from freehold.snowflake.planner.grants import decision, instances, lockouts, reports, temporary
+from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold_cli.dry_run import assumed
 from freehold_cli.dry_run.changes import Changes
 from freehold_cli.dry_run.client import DryRunClient
@@ -50,6 +54,13 @@ def _in_plan(mutant: Callable[[], AbstractContextManager[Any]]) -> Callable[[], 
     return lambda: patch.object(session, "plan_snowflake", mutated)
 
 
+def _with_rules(**changes: Any) -> Callable[[], AbstractContextManager[Any]]:
+    """Return a mutant whose declared rules have these attributes, whatever their specs say."""
+    return lambda: patch.object(
+        handler, "declared_rule", lambda *arguments: replace(declared_rule(*arguments), **changes)
+    )
+
+
 @contextmanager
 def _without_references() -> Iterator[None]:
     """Hide the dependents of a deleted resource from both searches: that in the manifests and that in the cluster."""
@@ -66,6 +77,14 @@ def _delete_in_cluster(api: PlanApi, resource: Object) -> None:
     api.cluster.remove(path_of(resource.key), resource.name, resource.namespace)
 
 
+def _without_past_until(rule: GrantRule, now: datetime) -> GrantRule:
+    return replace(rule, until=None) if _has_passed(rule, now) else rule
+
+
+def _has_passed(rule: GrantRule, now: datetime) -> bool:
+    return has_passed(rule.until, now)
+
+
 async def _without_claims(_deps: Dependencies, resource: Object) -> Object:
     return resource
 
@@ -80,9 +99,19 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "kept grants are revoked": _returning(decision, "kept_by", frozenset()),
     "rules follow names": _returning(instances, "parse_record", ()),
     "a dropped object is forgotten": _returning(removed_rules, "remaining_record", None),
-    "an existing grant needs no adoption": lambda: patch.object(
-        handler, "declared_rule", lambda *arguments: replace(declared_rule(*arguments), adopts=True)
-    ),
+    "an existing grant needs no adoption": _with_rules(adopts=True, fails_if_exists=False),
+    "an existing grant is a conflict by default": _with_rules(fails_if_exists=True),
+    "a revoked membership is granted again": _returning(lockouts, "was_revoked", value=False),
+    "a revoked membership is not reported": _returning(reports, "find_lockouts", []),
+    "driftPolicy correct keeps a revoked membership": _with_rules(keeps_lockouts=True),
+    "a disabled user is enabled": _returning(object_lockouts, "_is_lockout", value=False),
+    "a dropped user is created again": _returning(object_lockouts, "find_drop_lockout", None),
+    "a temporary membership is granted for good": _with_rules(until=None),
+    "an expired membership is granted again": lambda: patch.object(temporary, "renew", _without_past_until),
+    "a membership is not extended": _returning(decision, "_is_in_effect", value=True),
+    "a membership is not shortened": _returning(decision, "_add_shortenings", None),
+    "an edit to the past revokes nothing": lambda: patch.object(temporary, "has_expired", _has_passed),
+    "an expired entry revokes the grant of others": _returning(temporary, "has_expired", value=False),
     "the plan does not prune": _returning(PlanApi, "request_deletion", None),
     "the plan does not wait for the grace period": _returning(ScratchApi, "skip", None),
     "the plan ignores the rules that keep a grant": _in_plan(_returning(decision, "kept_by", frozenset())),

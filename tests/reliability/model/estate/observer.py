@@ -10,7 +10,6 @@ from freehold.kube.objects import Key, Object
 from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.reliability.model.environment import ModelEnvironment
-from tests.reliability.model.estate.access import AccessInvariant
 from tests.reliability.model.estate.account import (
     GRANTEE_LISTING,
     NEVER,
@@ -19,8 +18,9 @@ from tests.reliability.model.estate.account import (
     Snapshot,
     neighbor_statement,
 )
-from tests.reliability.model.estate.data import DataInvariant, Request, removes_protection
-from tests.reliability.model.estate.lockouts import LockoutInvariant
+from tests.reliability.model.estate.invariants.access import AccessInvariant
+from tests.reliability.model.estate.invariants.data import DataInvariant, Request, removes_protection
+from tests.reliability.model.estate.invariants.lockouts import LockoutInvariant
 from tests.reliability.model.estate.manifests import ACCESS, GRANT, GRANTS, MEMBERSHIPS, file_of, target_of
 from tests.reliability.model.estate.resources import (
     adopts,
@@ -159,7 +159,7 @@ class Observer(ModelListener):
             user = object_of(users, self.snapshot, resource)
             self._reach("revoked membership is kept", file in MEMBERSHIPS and self.lockouts.kept(self.snapshot))
             self._reach("disabled user is kept", file == "user" and user and user.disabled)
-            self._reach("dropped user is kept", file == "user" and not user)
+            self._reach("dropped user is kept", file == "user" and self.lockouts.dropped_users)
         if not all(each and is_ready(each) for each in (resource, *map(users.get, references(resource).values()))):
             return
         if gives_access(resource):

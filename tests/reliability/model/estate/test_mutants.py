@@ -7,6 +7,7 @@ from operator import methodcaller as step
 
 import pytest
 
+from tests.reliability.model.estate import test_members as members
 from tests.reliability.model.estate.machine import IDLE, SETTLE, EstateMachine
 from tests.reliability.model.estate.manifests import TOPICS
 from tests.reliability.model.estate.mutants import MUTANTS
@@ -16,14 +17,36 @@ Step = Callable[[EstateMachine], object]
 
 DATABASE, SCHEMA, TABLE = map(TOPICS["grants"].index, ("database", "schema", "table"))
 ACCESS_REMAINS = "the role still has"
+TEMPORARY = members.begin(members=12)
+REVOKED = [members.begin(members=None), members.by_hand("revokes the role")]
+DECLARE_EXISTING = step(
+    "declare_existing",
+    change="grants on our table",
+    file="grant1",
+    declared=("all and future", ("SELECT",)),
+    between=SETTLE,
+    then=SETTLE,
+)
 
 
 def begin(
-    *targets: str, default: str | None = None, grace_period: int = 0, existing: str | None = None, planned: bool = False
+    *targets: str,
+    default: str | None = None,
+    grace_period: int = 0,
+    existing: str | None = None,
+    planned: bool = False,
+    fails_if_exists: bool = True,
 ) -> Step:
     first = [(each, ("SELECT",)) for each in targets]
     options = {"by_name": False, "webhook": True, "existing": existing, "first": first, "planned": planned}
-    return step("begin", topic="grants", deletion=(default, grace_period), **options, then=SETTLE)
+    return step(
+        "begin",
+        topic="grants",
+        deletion=(default, grace_period),
+        **options,
+        fails_if_exists=fails_if_exists,
+        then=SETTLE,
+    )
 
 
 def remove(*files: int) -> Step:
@@ -63,6 +86,27 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
     "rules follow names": (ACCESS_REMAINS, [begin("table"), remove_around("swaps")]),
     "a dropped object is forgotten": (ACCESS_REMAINS, [begin("table"), remove_around("drops")]),
     "an existing grant needs no adoption": ("Ready without adoption", [begin("table", existing="grants on our table")]),
+    "an existing grant is a conflict by default": (
+        "wrongly reports ResourceAlreadyExists",
+        [begin(fails_if_exists=False), DECLARE_EXISTING],
+    ),
+    "a revoked membership is granted again": ("undoes the lock-out", REVOKED),
+    "a revoked membership is not reported": ("does not report the lock-out", REVOKED),
+    "driftPolicy correct keeps a revoked membership": (
+        "the role lacks",
+        [*REVOKED, step("edit_lockout", setting=("corrects", True), first=SETTLE, revert=False, then=SETTLE)],
+    ),
+    "a disabled user is enabled": ("undoes the lock-out", [members.begin(), members.by_hand("disables the user")]),
+    "a dropped user is created again": ("undoes the lock-out", [members.begin(), members.by_hand("drops the user")]),
+    "a temporary membership is granted for good": ("grants .* beyond", [TEMPORARY]),
+    "an expired membership is granted again": ("grants .* beyond", [TEMPORARY, members.DAY_PASSES]),
+    "a membership is not extended": ("is Ready, but .* ends at", [TEMPORARY, members.edit_until(36)]),
+    "a membership is not shortened": ("lasts beyond", [members.begin(members=36), members.edit_until(12)]),
+    "an edit to the past revokes nothing": (ACCESS_REMAINS, [TEMPORARY, members.edit_until(-12)]),
+    "an expired entry revokes the grant of others": (
+        "which no rule has selected",
+        [TEMPORARY, members.DAY_PASSES, members.by_hand("grants the role")],
+    ),
     "kept grants are revoked": ("revokes what", [begin("all in schema", "table"), remove_grants("grant1")]),
     "the plan does not prune": (
         "the plan omits effects: .*revoke",

@@ -91,6 +91,14 @@ def test_existing_grant_needs_adoption(target: str) -> None:
     assert "existing grant needs adoption" in machine.observer.reached
 
 
+@pytest.mark.parametrize("target", ["table", "all in schema", "all and future"])
+def test_existing_grant_that_is_declared_is_revoked_with_its_rule(target: str) -> None:
+    machine = EstateMachine()
+    first = begin(target, existing="grants on our table")
+    run_scenario(machine, [Step("begin", {**first.arguments, "fails_if_exists": False})])
+    assert {"existing grant is declared", "declared existing grant is revoked"} <= machine.observer.reached
+
+
 def test_future_grant_is_revoked_from_the_tables_that_it_reached() -> None:
     play([begin("future"), neighbor("replaces its table")])
 

@@ -23,7 +23,7 @@ from freehold_devstack.snowflake.engine.journal import OK
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.reconciler import SETTINGS
 from tests.reliability.model.environment import ModelEnvironment
-from tests.reliability.model.estate.account import EstateAccount
+from tests.reliability.model.estate.account import EstateAccount, Snapshot
 from tests.reliability.model.estate.manifests import KIND_OF, file_of
 from tests.reliability.model.estate.plans.effects import (
     Effect,
@@ -129,7 +129,8 @@ class PlanCheck:
     def _check_with_base(self, manifests: Manifests, base: Manifests, expected: Result) -> None:
         variants: dict[str, dict[str, Any]] = {"with --base": {}}
         # Only the cluster knows of the objects that no base manifest declares, and that an old name is still reserved.
-        if not any(each.spec.keys() & {"released", "pointer"} for each in self._env.users.claims):
+        has_old_claims = any(each.spec.keys() & {"released", "pointer"} for each in self._env.users.claims)
+        if not has_old_claims and not self._has_unmanaged_lockout(base):
             variants["without a cluster"] = {"cluster": False, "connection": SETTINGS}
         for name, options in variants.items():
             planned = self._plan(manifests, base=[*self._settings(), *base.values()], **options)
@@ -141,6 +142,11 @@ class PlanCheck:
             if difference := predicted.difference(expected):
                 self._fail(f"the plan {name}", planned, difference)
             self.counts[f"plans {name}"] += 1
+
+    def _has_unmanaged_lockout(self, base: Manifests) -> bool:
+        """Return True if a user is disabled, and no manifest has that field. Only its claim shows who has set it."""
+        is_managed = any("disabled" in manifest["spec"] for manifest in base.values())
+        return not is_managed and any(user.disabled for user in Snapshot.take(self._account.catalog).of("user"))
 
     def _is_applied(self, base: Manifests) -> bool:
         """Return True if the cluster has exactly these manifests, and the account has no drift from them."""

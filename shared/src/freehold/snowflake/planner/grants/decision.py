@@ -655,7 +655,7 @@ def _record_expiration(decision: Decision, account: Account) -> None:
     """Record that a declared rule has expired, once its `until` has passed and it has nothing left to revoke."""
     rule = decision.rule
     is_unfinished = decision.steps or decision.protected or decision.awaited or decision.absent
-    if rule.declared and has_passed(rule.until, account.now) and not is_unfinished:
+    if rule.declared and has_passed(rule.until, account.now) and not (is_unfinished or rule.has_pending_grant):
         decision.record = decision.record.model_copy(update={"until": rule.until, "membership": None})
 
 

@@ -142,9 +142,14 @@ class GrantRule:
         return self.record.proof is not None and not self.record.revoked
 
     @property
+    def has_pending_grant(self) -> bool:
+        """True if a GRANT of the rule has got no response yet, and may still be running."""
+        return "GRANT" in (self.record.pending or ())
+
+    @property
     def may_have_unlisted_grants(self) -> bool:
         """True if Snowflake has accepted a GRANT that it does not list, or if the outcome of a GRANT is unknown."""
-        has_unconfirmed_grant = "GRANT" in (self.record.pending or ()) and not self.record.applied
+        has_unconfirmed_grant = self.has_pending_grant and not self.record.applied
         return self.record.unlisted or has_unconfirmed_grant
 
     @property

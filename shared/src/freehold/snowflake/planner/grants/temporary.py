@@ -58,8 +58,11 @@ def may_have_just_expired(rule: GrantRule, account: Account) -> bool:
 
 
 def with_spec_time(record: GrantRecord, rule: GrantRule) -> GrantRecord:
-    """Return the record with the `until` of the spec. After an edit, a grant with the old time is no drift."""
-    if record.until == rule.until:
+    """Return the record with the `until` of the spec. After an edit, a grant with the old time is no drift.
+
+    The old time stays while a GRANT with it may still arrive. The rule must then revoke that grant at the new time.
+    """
+    if record.until == rule.until or (rule.has_pending_grant and is_later(record.until, rule.until)):
         return record
     return record.model_copy(update={"until": rule.until, "applied": None})
 

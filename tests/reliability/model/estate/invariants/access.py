@@ -19,7 +19,8 @@ from freehold.api.reasons import Reason
 from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Access, Instance, Snapshot
-from tests.reliability.model.estate.data import Request
+from tests.reliability.model.estate.invariants.data import Request
+from tests.reliability.model.estate.invariants.selection import Rule, Selections, named_objects, rules_of, select
 from tests.reliability.model.estate.manifests import file_of
 from tests.reliability.model.estate.others import Parts
 from tests.reliability.model.estate.resources import (
@@ -39,7 +40,6 @@ from tests.reliability.model.estate.resources import (
     references,
     until_of,
 )
-from tests.reliability.model.estate.selection import Rule, Selections, named_objects, rules_of, select
 
 MAX_WAIT = timedelta(minutes=10)
 """The time that a terminating resource waits for a rule that is not applied yet."""

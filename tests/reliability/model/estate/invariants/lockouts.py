@@ -14,7 +14,7 @@ from datetime import datetime
 from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Access, Instance, Snapshot
-from tests.reliability.model.estate.data import Request
+from tests.reliability.model.estate.invariants.data import Request
 from tests.reliability.model.estate.manifests import MEMBERSHIPS, file_of
 from tests.reliability.model.estate.resources import (
     corrects_lockouts,
@@ -33,6 +33,7 @@ class LockoutInvariant:
     Attributes:
         ended: The memberships that others have revoked, or whose end they have set. They may stay missing.
         disabled: The users that others have disabled. They may stay disabled.
+        dropped_users: The users that others have dropped.
         timed_by_others: The memberships whose end, or lack of one, others have set since the last reconcile.
     """
 
@@ -40,11 +41,11 @@ class LockoutInvariant:
         self._env = env
         self.ended: set[Access] = set()
         self.disabled: set[Instance] = set()
+        self.dropped_users: set[Instance] = set()
         self.timed_by_others: set[Access] = set()
         # The resources that have observed each membership: their UIDs, with the `until` that they had at that time.
         self._observers: defaultdict[Access, dict[str, datetime]] = defaultdict(dict)
         self._observed_enabled: set[Instance] = set()
-        self._dropped_users: set[Instance] = set()
         self._has_orphan = False
 
     @property
@@ -128,7 +129,7 @@ class LockoutInvariant:
     def on_send(self, request: Request, managed: Instance | None) -> None:
         """Check a statement when it is sent. `managed` is the object of its sender."""
         write = request.write
-        creates_again = write.verb == "CREATE" and managed in self._dropped_users
+        creates_again = write.verb == "CREATE" and managed in self.dropped_users
         assert not creates_again or corrects_lockouts(request.sender), f"{write} undoes the lock-out of {managed}"
         if write.text.startswith("REVOKE ROLE"):
             # It is no lock-out if Freehold has revoked the role itself.
@@ -162,7 +163,7 @@ class LockoutInvariant:
         self.ended |= changed & after.expirations.keys()
         for user in before.of("user"):
             if not after.current(user).live:
-                self._dropped_users.add(user)
+                self.dropped_users.add(user)
             elif after.current(user).disabled and not user.disabled:
                 self.disabled.add(user)
 

@@ -12,6 +12,7 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Object
 from tests.reliability.model.environment import ModelEnvironment
 from tests.reliability.model.estate.account import Instance
+from tests.reliability.model.estate.invariants.selection import named_objects, rules_of, select
 from tests.reliability.model.estate.manifests import KIND_OF, NAMED, file_of, grantee_of
 from tests.reliability.model.estate.observer import Observer
 from tests.reliability.model.estate.resources import (
@@ -25,7 +26,6 @@ from tests.reliability.model.estate.resources import (
     ready_condition,
     references,
 )
-from tests.reliability.model.estate.selection import named_objects, rules_of, select
 from tests.reliability.model.invariants import get_annotation, holder_of
 
 

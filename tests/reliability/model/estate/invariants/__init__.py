@@ -1,0 +1,1 @@
+"""The invariants of the state machine for commits, and its final checks."""

@@ -1,0 +1,79 @@
+"""Fixed scenarios for lock-outs by hand and for memberships that expire. The invariants and final checks decide."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+import pytest
+
+from tests.reliability.model.estate.machine import IDLE, SETTLE, Activity, EstateMachine, play
+from tests.reliability.model.estate.manifests import MEMBERSHIPS
+from tests.reliability.model.estate.replay import Step
+from tests.reliability.model.machine import run_scenario
+
+DAY_PASSES = Step("day_passes", {"restart": True, "then": SETTLE})
+
+
+def begin(**members: int | None) -> Step:
+    """Return the first step. Each argument is a file, with the hours until the membership ends."""
+    options = {"topic": "users", "deletion": (None, 0), "by_name": True, "webhook": True, "existing": None, "first": []}
+    users = {"members": list(members.items()), "disabled": False, "fails_if_exists": False}
+    return Step("begin", {**options, **users, "planned": False, "then": SETTLE})
+
+
+def by_hand(change: str) -> Step:
+    return Step("lock_out", {"changes": [change], "restart": True, "then": SETTLE})
+
+
+def edit_until(hours: int | None, then: Activity = SETTLE) -> Step:
+    return Step("edit_until", {"hours": hours, "between": then, "passes": False, "then": IDLE})
+
+
+def declare(**members: int | None) -> Step:
+    return Step(
+        "declare_members", {"members": [*members.items()], "alone": True, "order": "apply first", "then": SETTLE}
+    )
+
+
+def edit_once(field: str) -> Step:
+    return Step("edit_lockout", {"setting": (field, True), "first": SETTLE, "revert": True, "then": SETTLE})
+
+
+SCENARIOS: Mapping[str, tuple[int | None, Sequence[Step]]] = {
+    "revoked membership is kept": (12, [by_hand("revokes the role"), edit_until(36), DAY_PASSES]),
+    "disabled user is kept": (None, [by_hand("disables the user")]),
+    "dropped user is kept": (None, [by_hand("drops the user")]),
+    "lock-out is corrected on request": (None, [by_hand("revokes the role"), edit_once("corrects")]),
+    "membership is extended": (12, [edit_until(36), DAY_PASSES]),
+    "membership is shortened": (None, [edit_until(12), DAY_PASSES]),
+    "membership becomes permanent": (12, [edit_until(None), DAY_PASSES]),
+    "membership is revoked by an edit to the past": (None, [edit_until(12, IDLE), DAY_PASSES]),
+    "expired entry is Ready": (12, [DAY_PASSES, by_hand("grants the role")]),
+    "expired membership is granted after an edit": (12, [edit_until(36, IDLE), DAY_PASSES]),
+    "existing membership is declared": (-12, [by_hand("grants the role"), edit_until(12)]),
+}
+"""For each situation, the hours until the membership first ends, and the steps that reach it."""
+
+
+@pytest.mark.parametrize("file", MEMBERSHIPS)
+@pytest.mark.parametrize("situation", SCENARIOS)
+def test_situation_is_reached_without_a_violation(situation: str, file: str) -> None:
+    hours, steps = SCENARIOS[situation]
+    machine = EstateMachine()
+    run_scenario(machine, [begin(**{file: hours}), *steps])
+    assert situation in machine.observer.reached
+
+
+def test_user_is_enabled_by_an_edit_that_disables_it_and_its_revert() -> None:
+    machine = EstateMachine()
+    run_scenario(machine, [begin(), by_hand("disables the user"), edit_once("disabled")])
+    assert [user.disabled for user in machine.observer.snapshot.of("user")] == [False]
+
+
+def test_removal_of_the_permanent_membership_leaves_the_temporary_one() -> None:
+    play([begin(assignment=None, members=12), declare(members=12), DAY_PASSES])
+
+
+def test_permanent_grant_that_arrives_after_an_edit_is_revoked_at_the_new_end() -> None:
+    late = ("changed", 0, (-1, "timeout, late delivery", ""))
+    play([begin(assignment=12), edit_until(None, late), edit_until(12), DAY_PASSES])

@@ -17,7 +17,7 @@ from freehold.kube.objects import Object
 from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.grants.expiration import has_passed
 from freehold.snowflake.observer import preflight
-from freehold.snowflake.planner import decide_deletion
+from freehold.snowflake.planner import decide, decide_deletion
 from freehold.snowflake.planner import lockouts as object_lockouts
 from freehold.snowflake.planner.grants import decision, instances, lockouts, reports, temporary
 from freehold.snowflake.planner.grants.rule import GrantRule
@@ -105,7 +105,7 @@ MUTANTS: Mapping[str, Callable[[], AbstractContextManager[Any]]] = {
     "a revoked membership is not reported": _returning(reports, "find_lockouts", []),
     "driftPolicy correct keeps a revoked membership": _with_rules(keeps_lockouts=True),
     "a disabled user is enabled": _returning(object_lockouts, "_is_lockout", value=False),
-    "a dropped user is created again": _returning(object_lockouts, "find_drop_lockout", None),
+    "a dropped user is created again": _returning(decide, "_stops_when_missing", value=False),
     "a temporary membership is granted for good": _with_rules(until=None),
     "an expired membership is granted again": lambda: patch.object(temporary, "renew", _without_past_until),
     "a membership is not extended": _returning(decision, "_is_in_effect", value=True),

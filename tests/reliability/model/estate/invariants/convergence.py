@@ -86,8 +86,12 @@ class FinalState:
         """True if the spec refers to a resource that is not Ready, or names an object that does not exist."""
         users, objects = self.env.users, self.observer.snapshot.objects
         referenced = map(users.get, references(self.resource).values())
+        needed = links(users, self.resource)
+        if file_of(self.resource.key) == "members":
+            # A member of a RoleAccess that does not exist is only a notice.
+            del needed["user"]
         return any(each is None or not is_ready(each) for each in referenced) or any(
-            (file, parts or ()) not in objects for file, parts in links(users, self.resource).items()
+            (file, parts or ()) not in objects for file, parts in needed.items()
         )
 
     @property

@@ -103,7 +103,9 @@ class DataInvariant:
         assert self._env.kube.clock >= sender.deleted + grace_period, f"{write} was sent within the grace period"
         for other in request.others if (dropped := self.managed.get(sender.uid)) else ():
             replaces = other.namespace == sender.namespace and object_of(users, request.snapshot, other) == dropped
-            assert not replaces, f"{write} drops the object that {other.key} declares"
+            # A resource that waits to rename its own object to that name is no successor.
+            has_other = self.managed.get(other.uid) in set(request.snapshot.objects.values()) - {dropped}
+            assert has_other or not replaces, f"{write} drops the object that {other.key} declares"
 
     def on_effect(self, request: Request, before: Snapshot, after: Snapshot, *, late: bool) -> None:
         """Check the objects that a statement has created or dropped."""

@@ -255,8 +255,13 @@ class AccessInvariant:
         appeared = new | restored | {each for each in self.foreign if {each.role, each.on} & renamed}
         self.foreign -= appeared & self._selections.now(self._selecting_rules, after)
         # So does the Released claim of a restored object.
+        former_rules = list(self._selections.ever)
         waiting = {each for each in appeared if each.on in self._displaced}
-        self.foreign -= waiting & self._selections.so_far(list(self._selections.ever))
+        self.foreign -= waiting & self._selections.so_far(former_rules)
+        # It also selects the new tables in a restored container, which its future grant still reaches.
+        containers = {each.on for each in self._restored}
+        inside = {each for each in new if any(after.contains(container, each.on) for container in containers)}
+        self.foreign -= inside & self._selections.now(former_rules, after)
 
     def _comes_from_owned_grant(self, access: Access, before: Snapshot) -> bool:
         """Return True if a new table has the grant from an owned future grant, or from the table that it replaces."""

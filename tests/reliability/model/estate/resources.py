@@ -68,16 +68,20 @@ def has_expired(users: SimulatedUsers, resource: Object) -> bool:
 
 
 def adopts(resource: Object) -> bool:
-    return resource.spec.get("managementPolicies", {}).get("adoptionPolicy") == "adopt"
+    return _policies(resource).get("adoptionPolicy") == "adopt"
 
 
 def fails_if_exists(resource: Object) -> bool:
     """Return True if an existing grant is a conflict. By default it is none, because both namespaces may adopt."""
-    return resource.spec.get("managementPolicies", {}).get("adoptionPolicy") == "fail-if-exists"
+    return _policies(resource).get("adoptionPolicy") == "fail-if-exists"
 
 
 def corrects_lockouts(resource: Object) -> bool:
-    return "driftPolicy" in resource.spec.get("managementPolicies", {})
+    return _policies(resource).get("driftPolicy") == "correct"
+
+
+def _policies(resource: Object) -> dict[str, str]:
+    return dict(resource.spec.get("managementPolicies", {}))
 
 
 def deletion_policy(users: SimulatedUsers, resource: Object) -> str:

@@ -11,6 +11,7 @@ import pytest
 from freehold_cli.account import grant_listings
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import granted_account, run_cli
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 
 
 def report(estate: Estate, *options: str) -> tuple[set[str], set[str]]:
@@ -135,7 +136,7 @@ def test_own_role_is_listed_for_its_members_except_accountadmin() -> None:
 def test_object_and_grant_with_pending_claims_are_unmanaged() -> None:
     estate = granted_account()
     estate.apply("AccountRole", "role", {"name": "READER"})
-    estate.apply("AccountRoleAssignment", "grant", {"roleName": "TEAM", "toUser": "JANE"})
+    estate.apply("AccountRoleAssignment", "grant", {"roleName": "TEAM", "toUser": "JANE", **FAIL_IF_EXISTS})
     asyncio.run(estate.settle())
     assert [each.phase for each in estate.claim_specs] == ["Pending", "Pending"]
     objects, grants = report(estate, "--role=reader", "--role=team")

@@ -16,6 +16,7 @@ from freehold.snowflake.model.observation import Row
 from freehold_controllers.snowflake.managed.base.client import ExternalClient
 from tests.harness.claim_records import record_of
 from tests.harness.fakes.emulated_account import OUR_ROLE
+from tests.harness.fakes.grants.spellings import FAIL_IF_EXISTS
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.unit.controllers.snowflake.managed.base.errors.test_policy_self_lockout import LOCKOUT, ON_USER, Account
 from tests.unit.controllers.snowflake.managed.grants.test_role_access import AccessRig
@@ -109,7 +110,7 @@ async def test_foreign_view_with_the_unsent_definition_is_not_owned() -> None:
 
 @pytest.mark.slow
 async def test_foreign_grant_after_a_failed_check_of_consent_is_not_revoked(rig: ReconcilerRig) -> None:
-    await fail_check(rig, key := rig.apply("GrantPrivilegesToAccountRole", "x", GRANT_SPEC))
+    await fail_check(rig, key := rig.apply("GrantPrivilegesToAccountRole", "x", {**GRANT_SPEC, **FAIL_IF_EXISTS}))
     rig.sql(GRANT, OUR_ROLE)
     await rig.reconcile(key)
     assert await rig.reconcile(rig.delete(key)) == []
@@ -133,7 +134,8 @@ async def test_earlier_grant_with_a_lost_response_stays_pending(rig: ReconcilerR
 async def test_role_access_keeps_the_earlier_grant_of_a_table_that_takes_a_missing_name() -> None:
     rig = AccessRig()
     rig.sql("GRANT SELECT ON TABLE D.S.A TO ROLE READER")
-    key = rig.access({"objects": [{"type": "TABLE", "name": "D.S.NEW", "privileges": ["SELECT", "INSERT"]}]})
+    entry = {"type": "TABLE", "name": "D.S.NEW", "privileges": ["SELECT", "INSERT"]}
+    key = rig.access({"objects": [entry], **FAIL_IF_EXISTS})
     assert await rig.reconcile(key) == []
     assert not any("proof" in record_of(each.spec) for each in rig.claims)
     rig.sql("ALTER TABLE D.S.A RENAME TO D.S.NEW", OUR_ROLE)

@@ -5,6 +5,7 @@ import shutil
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -23,6 +24,7 @@ GUIDE = DOCS / "guides/dbt.md"
 GRANT = "GrantPrivilegesToAccountRole"
 PASSWORD = "Correct horse 1 battery"
 MODELS = {"ORDERS", "CUSTOMERS", "MERGED_ORDERS", "APPENDED_ORDERS"}
+NO_RESYNC = 24 * 3600
 
 
 @dataclass(frozen=True)
@@ -32,17 +34,20 @@ class Project:
     clients: Clients
     folder: Path
 
-    def run(self, *options: str, database: str = "SALES", **config: object) -> None:
+    def run(
+        self, *options: str, database: str = "SALES", schema: str = "RAW", role: str = "TRANSFORMER", **config: object
+    ) -> None:
         """Run dbt with a configuration for all models."""
         models = [{"name": each.lower(), "config": config} for each in sorted(MODELS)]
         (self.folder / "models/properties.yml").write_text(json.dumps({"models": models}))
-        self.clients.dbt(self.folder, "--vars", f"database: {database}", *options, role="TRANSFORMER")
+        variables = json.dumps({"database": database, "schema": schema})
+        self.clients.dbt(self.folder, "--vars", variables, *options, role=role)
 
-    def readable(self, role: str = "ANALYST") -> set[str]:
+    def readable(self, role: str = "ANALYST", database: str = "SALES") -> set[str]:
         """Return the models on which a role has SELECT."""
         rows = self.clients.emulator.sql(f"SHOW GRANTS TO ROLE {role}")
         paths = (row["name"].split(".") for row in rows if row["privilege"] == "SELECT")
-        return {path[-1] for path in paths if path[0] == "SALES"}
+        return {path[-1] for path in paths if path[0] == database}
 
 
 @pytest.fixture
@@ -71,7 +76,12 @@ def test_dbt_builds_models_and_changes_their_grants(project: Project) -> None:
 
 
 @pytest.fixture
-def tenant(clients: Clients, tmp_path: Path) -> Iterator[Tenant]:
+def resync_seconds() -> int:
+    return 5
+
+
+@pytest.fixture
+def tenant(clients: Clients, tmp_path: Path, resync_seconds: int) -> Iterator[Tenant]:
     """Run both controllers with the role of the installation guide, and the privileges that the dbt guide adds."""
     emulator = clients.emulator
     for statement in code_blocks(DOCS / "install.md", "sql")[0].splitlines():
@@ -81,7 +91,7 @@ def tenant(clients: Clients, tmp_path: Path) -> Iterator[Tenant]:
     kinds, only_these = select_kinds(
         "Database", "Schema", "Table", "AccountRole", "RoleAccess", GRANT, "MaskingPolicyApplication"
     )
-    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", "--resync-interval=5", only_these)
+    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", f"--resync-interval={resync_seconds}", only_these)
     with ControlPlane() as plane:
         install_without_pods(plane, kinds)
         with run_controllers(*(ControllerProcess(plane, each, tmp_path, *options) for each in ("account", "schema"))):
@@ -106,23 +116,88 @@ def test_dbt_guide(project: Project, tenant: Tenant) -> None:
     declared_model_is_left_alone(project, tenant)
 
 
-def apply_guide(project: Project, tenant: Tenant) -> list[str]:
-    """Apply the guide's manifests and macro, repeat its grants for views, and return the names of the grants."""
+@pytest.mark.parametrize("resync_seconds", [NO_RESYNC])
+@pytest.mark.parametrize("readers", [("engineer", "bi"), ("bi", "engineer")], ids="-".join)
+def test_readers_of_the_database_and_of_a_schema_miss_no_rebuilt_model(
+    project: Project, tenant: Tenant, readers: tuple[str, str]
+) -> None:
+    apply_sales(project, tenant, "ENGINEER", "BI")
+    for count, reader in enumerate(readers, start=1):
+        apply_manifests(project, tenant, reader)
+        since = tenant.emulator.sequence
+        project.run("--full-refresh")
+        assert [project.readable(name.upper()) for name in readers[:count]] == [MODELS] * count
+        assert writes_of_freehold(tenant, since) == []
+
+    # Only a wake-up from the schema controller can grant this, because the pattern has no future grant.
+    pattern = {"type": "TABLE", "name": "SALES.RAW.SEED_*", "privileges": ["INSERT"]}
+    tenant.patch("RoleAccess", "bi", spec={"objects": [pattern]})
+    tenant.wait_ready("RoleAccess", "bi")
+    spec = {"name": "SEED_A", "schemaRef": {"name": "raw"}, "columns": [{"name": "ID", "type": "NUMBER"}]}
+    tenant.apply("Table", "seed", spec=spec)
+    wait_until(lambda: writes_of_freehold(tenant, since, "^GRANT INSERT"), DEADLINE, "the grant", tenant.describe)
+
+
+def test_developer_schemas_and_ci_databases(project: Project, tenant: Tenant) -> None:
+    roles = ("DEVELOPER", "REVIEWER", "DBT_CI")
+    apply_sales(project, tenant, *roles)
+    tenant.emulator.sql("GRANT CREATE DATABASE ON ACCOUNT TO ROLE FREEHOLD WITH GRANT OPTION")
+    for role in ("DEVELOPER", "DBT_CI"):
+        tenant.emulator.sql(f"GRANT ROLE {role} TO USER {project.clients.user}")
+    apply_manifests(project, tenant, "sales-dev", "developer", "reviewer", "dbt-ci-creates-databases", "dbt-ci")
+    since = tenant.emulator.sequence
+
+    project.run(database="SALES_DEV", schema="DBT_JO", role="DEVELOPER")
+    assert tenant.emulator.statements("create schema if not exists SALES_DEV.DBT_JO", outcome="ok")
+    assert (project.readable("REVIEWER", "SALES_DEV"), writes_of_freehold(tenant, since)) == (MODELS, [])
+
+    script, _ = code_blocks(GUIDE, "sql")
+    create, _, drop = script.splitlines()
+    tenant.emulator.sql(create, "DBT_CI")
+    project.run(database="SALES_CI_7", role="DBT_CI")
+    wait_until(lambda: project.readable("REVIEWER", "SALES_CI_7") == MODELS, DEADLINE, "the grants", tenant.describe)
+    tenant.emulator.sql(drop, "DBT_CI")
+    tenant.patch("RoleAccess", "reviewer", spec={"warehouses": [{"name": project.clients.warehouse, "level": "Use"}]})
+    tenant.wait_ready("RoleAccess", "reviewer")
+    assert "DriftCorrected" not in dict(tenant.events("reviewer"))
+
+
+def guide_manifests(project: Project) -> dict[str, Any]:
+    """Return the guide's manifests by name, with the test's user and warehouse, and its grants for views too."""
+    blocks = code_blocks(GUIDE, "yaml")
+    views = [block.replace("TABLES", "VIEWS").replace("models", "views") for block in blocks if "TABLES" in block]
+    text = "---\n".join((*blocks, *views))
+    text = text.replace("[DBT]", f"[{project.clients.user}]").replace("TRANSFORMING", project.clients.warehouse)
+    return {manifest["metadata"]["name"]: manifest for manifest in parse_manifests(text)}
+
+
+def apply_manifests(project: Project, tenant: Tenant, *names: str) -> None:
+    """Apply manifests of the guide one by one, and wait until each is Ready."""
+    manifests = guide_manifests(project)
+    for name in names:
+        tenant.apply(manifests[name]["kind"], name, spec=manifests[name]["spec"])
+        tenant.wait_ready(manifests[name]["kind"], name)
+
+
+def apply_sales(project: Project, tenant: Tenant, *roles: str) -> None:
+    """Declare the database, its schema, some roles, and dbt's role with its access."""
     adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}}
     policies = {"adoptionPolicy": "adopt", "replacedPolicy": "Follow"}
     tenant.apply("Database", "sales", spec={"name": "SALES", "managementPolicies": policies})
     tenant.apply("Schema", "raw", spec={"name": "RAW", "databaseName": "SALES", **adopt})
-    for role in ("ANALYST", "TRANSFORMER"):
-        tenant.apply("AccountRole", role.lower(), spec={"name": role})
-    access, tables = code_blocks(GUIDE, "yaml")
-    views = tables.replace("TABLES", "VIEWS").replace("models", "views")
-    access = access.replace("DBT", project.clients.user).replace("TRANSFORMING", project.clients.warehouse)
-    for each in parse_manifests("---\n".join((access, tables, views))):
-        tenant.apply(each["kind"], each["metadata"]["name"], spec=each["spec"])
-        tenant.wait_ready(each["kind"], each["metadata"]["name"])
+    for role in (*roles, "TRANSFORMER"):
+        tenant.apply("AccountRole", role.lower().replace("_", "-"), spec={"name": role})
+    apply_manifests(project, tenant, "transformer")
+
+
+def apply_guide(project: Project, tenant: Tenant) -> list[str]:
+    """Apply the guide's single grants and macro, and return the names of the grants."""
+    apply_sales(project, tenant, "ANALYST")
+    grants = [name for name in guide_manifests(project) if name.startswith("analyst-")]
+    apply_manifests(project, tenant, *grants)
     (project.folder / "macros").mkdir()
     (project.folder / "macros/ref.sql").write_text(*code_blocks(GUIDE, "jinja"))
-    return [each["metadata"]["name"] for each in tenant.items(GRANT)]
+    return grants
 
 
 def writes_of_freehold(tenant: Tenant, since: int, pattern: str = "") -> list[str]:
@@ -162,7 +237,7 @@ def copied_grants_need_no_statement(project: Project, tenant: Tenant) -> None:
 
 
 def clone_is_built_and_swapped(project: Project, tenant: Tenant) -> None:
-    (script,) = code_blocks(GUIDE, "sql")
+    _, script = code_blocks(GUIDE, "sql")
     for line in script.splitlines():
         if line.startswith("--"):
             project.run(database="STG")

@@ -8,4 +8,4 @@ shop:
       role: "{{ env_var('SNOWFLAKE_ROLE') }}"
       warehouse: "{{ env_var('SNOWFLAKE_WAREHOUSE') }}"
       database: "{{ var('database') }}"
-      schema: RAW
+      schema: "{{ var('schema') }}"

@@ -14,6 +14,8 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.snowflake.affected_rules import find_woken
 from tests.harness.fakes.estate import crashed_estates
+from tests.harness.fakes.reconciler import DEFINITIONS
+from tests.harness.permissions import ALLOW_EVERYTHING
 from tests.reliability.model.resync.controller import started
 from tests.unit.controllers.snowflake.managed.grants.test_role_access import ADOPT, GRANT, AccessRig, future_grant
 
@@ -211,6 +213,37 @@ async def test_no_future_grant_is_made_that_would_disable_one_which_is_not_repea
     await rig.follow(key := rig.declare("BI"))
     assert (rig.rebuild()["SELECT"], rig.sync_error(key)) == ({"ENG", "READER"}, "")
     assert "declare each future grant on the database in a RoleAccess" in rig.notice(key, "GrantedAtResync")
+
+
+@pytest.mark.parametrize("consents", [True, False])
+async def test_reader_in_another_namespace_waits_only_if_the_database_reader_may_grant_there(
+    rig: WatchedRig, consents: bool
+) -> None:
+    def apply_in_team(kind: str, spec: dict[str, Any]) -> Key:
+        path = KINDS[kind].resource.path
+        rig.kube.put(DEFINITIONS, f"{path.plural}.{path.group}")
+        provider = {"providerRef": {"name": "default", "namespace": "n"}}
+        rig.kube.put(path, "x", "team", metadata={"generation": 1}, spec=spec | provider)
+        return Key(kind, "team", "x")
+
+    rig.apply_provider_config(**ALLOW_EVERYTHING)
+    await rig.follow(rig.declare("ENG"))
+    access = {"access": [{"namespaces": ["n"], "verbs": ["grantOn"]}]} if consents else {}
+    await rig.follow(apply_in_team("Schema", {"databaseName": "D", "name": "NEW", **access}))
+    key = apply_in_team("RoleAccess", {"roleName": "BI", "schemas": [{"name": "D.NEW", "level": "Read"}]})
+    await rig.follow(key)
+    assert (rig.rebuild("D.NEW")["SELECT"], rig.sync_error(key)) == ({"ENG", "BI"} if consents else {"ENG"}, "")
+    assert bool(rig.notice(key, "GrantedAtResync")) != consents
+
+
+async def test_plan_of_several_new_readers_has_no_denial_and_no_note(rig: WatchedRig) -> None:
+    roles = ("BI", "ENG", "OWNER", "WRITER")
+    entries = await rig.plan(
+        {Key("RoleAccess", "n", role.lower()): {"roleName": role, **SPECS[role]} for role in roles}
+    )
+    assert [(entry.action, entry.notes) for entry in entries] == [("create", ())] * len(roles)
+    for entry in entries:
+        assert any('FUTURE TABLES IN SCHEMA "D"."S"' in text for text in entry.statements), entry
 
 
 async def test_reader_that_only_detects_drift_repeats_its_future_grants(rig: WatchedRig) -> None:

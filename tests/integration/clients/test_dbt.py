@@ -141,7 +141,8 @@ def test_readers_of_the_database_and_of_a_schema_miss_no_rebuilt_model(
 def test_developer_schemas_and_ci_databases(project: Project, tenant: Tenant) -> None:
     roles = ("DEVELOPER", "REVIEWER", "DBT_CI")
     apply_sales(project, tenant, *roles)
-    tenant.emulator.sql("GRANT CREATE DATABASE ON ACCOUNT TO ROLE FREEHOLD WITH GRANT OPTION")
+    tenant.wait_ready("AccountRole", "developer", "dbt-ci")
+    tenant.emulator.sql("GRANT CREATE DATABASE ON ACCOUNT TO ROLE DBT_CI")
     for role in ("DEVELOPER", "DBT_CI"):
         tenant.emulator.sql(f"GRANT ROLE {role} TO USER {project.clients.user}")
     apply_manifests(project, tenant, "sales-dev", "developer", "reviewer", "dbt-ci-creates-databases", "dbt-ci")

@@ -145,7 +145,7 @@ def test_developer_schemas_and_ci_databases(project: Project, tenant: Tenant) ->
     tenant.emulator.sql("GRANT CREATE DATABASE ON ACCOUNT TO ROLE DBT_CI")
     for role in ("DEVELOPER", "DBT_CI"):
         tenant.emulator.sql(f"GRANT ROLE {role} TO USER {project.clients.user}")
-    apply_manifests(project, tenant, "sales-dev", "developer", "reviewer", "dbt-ci-creates-databases", "dbt-ci")
+    apply_manifests(project, tenant, "sales-dev", "developer", "reviewer", "dbt-ci")
     since = tenant.emulator.sequence
 
     project.run(database="SALES_DEV", schema="DBT_JO", role="DEVELOPER")

@@ -426,7 +426,8 @@ def _may_adopt(selection: Selection, grant_to: GrantTo) -> bool:
     if rule.fails_if_exists:
         return False
     _, grant = grant_to
-    return rule.may_adopt or object_of(selection.grants[grant_to], grant) in rule.owned
+    # No namespace owns the account.
+    return rule.may_adopt or (bool(grant.parts) and object_of(selection.grants[grant_to], grant) in rule.owned)
 
 
 def _unowned_grants(selection: Selection, proven: _ProvenRules, account: Account) -> set[GrantTo]:
@@ -463,7 +464,7 @@ def _came_with_clone(grant_to: GrantTo, selection: Selection, account: Account) 
     """
     _, grant = grant_to
     granted_on = _row_of(grant_to, account).created_on
-    if not account.clones or granted_on is None:
+    if not account.clones or not grant.parts or granted_on is None:
         return False
     created_on = account.objects.created_on(*object_of(selection.grants[grant_to], grant))
     for clone, period in account.clones.items():

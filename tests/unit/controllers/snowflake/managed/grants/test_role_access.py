@@ -167,6 +167,13 @@ async def test_entry_that_precedes_a_rename_spares_earlier_grants_after_a_crash(
         assert rig.grants() == {"SELECT NEW.S.A"}
 
 
+@pytest.mark.slow
+async def test_existing_privilege_on_the_account_is_in_sync(rig: AccessRig) -> None:
+    rig.sql("GRANT CREATE ROLE ON ACCOUNT TO ROLE READER")
+    key = rig.apply(GRANT, "creates", {"accountRole": "READER", "privileges": ["CREATE ROLE"], "onAccount": True})
+    assert (await rig.reconcile(key), rig.sync_error(key)) == ([], "")
+
+
 async def test_pattern_in_a_database_without_schemas_is_applied(rig: AccessRig) -> None:
     rig.create("DATABASE E")
     rig.sql("DROP SCHEMA E.PUBLIC", "R")

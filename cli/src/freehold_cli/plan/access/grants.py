@@ -41,6 +41,7 @@ class ChangedGrants:
     Attributes:
         own_roles: The roles that Freehold acts as. Their ownership of the objects that it creates and drops is put
             into both states, so that a new table is not reported as a gain for Freehold's role.
+        repeated: The future grants that unchanged rules on a database repeat on its schemas. They are in both states.
         changed: The grants that are made, changed or gone.
         changed_principals: The users who are created, disabled or enabled, and all principals that are dropped. They
             gain or lose all of their access at once.
@@ -52,6 +53,7 @@ class ChangedGrants:
     changes: Changes
     effects: Collection[Effect]
     own_roles: Collection[Principal]
+    repeated: Collection[ListedGrant] = ()
     changed: list[ListedGrant] = field(default_factory=list)
     affected: set[Principal] = field(default_factory=set)
     disabled: set[Principal] = field(default_factory=set)
@@ -164,6 +166,8 @@ class ChangedGrants:
         name = ObjectName.of(granted.grant)
         if self._is_freeholds_ownership(granted) and (name.is_new or name.parts in self.changes.clones):
             # That Freehold owns an object which it creates is no gain to report.
+            self._before.append(granted)
+        elif granted in self.repeated:
             self._before.append(granted)
         else:
             self.changed.append(granted)

@@ -7,17 +7,19 @@ resource, and has an *effect* for each change. A *listing* is the result of a SH
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import partial
 
+from freehold.api.resource import SNOWFLAKE_GROUP
 from freehold.api.risks import AtRisk
 from freehold.kube.objects import Object
-from freehold.snowflake.access.listed_grant import Principal
+from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.effects import Created, Effect, Granted
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
+from freehold.snowflake.grants.entries import parse_entry
 from freehold.snowflake.model.spec import clone_source
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_cli.account.grant_listings import GrantReader
@@ -47,6 +49,7 @@ class _Account:
     effects: list[Effect] = field(default_factory=list)
     name: str = ""
     edited_effects: list[Effect] = field(default_factory=list)
+    repeated: set[ListedGrant] = field(default_factory=set)
 
 
 async def plan_access(
@@ -59,7 +62,7 @@ async def plan_access(
     for account in accounts:
         # All logins to an account share one record of changes.
         any_login = next(iter(account.logins))
-        grants = ChangedGrants(run.snowflake.changes(any_login), account.effects, own_roles=account.roles)
+        grants = ChangedGrants(run.snowflake.changes(any_login), account.effects, account.roles, account.repeated)
         problems = await _add_listings(snowflake, account.logins, grants, progress)
         suffix = f" (account {account.name})" if len(accounts) > 1 else ""
         lines += (replace(line, summary=line.summary + suffix) for line in _compare_access(grants, account))
@@ -86,7 +89,27 @@ async def _group_by_account(run: DryRun, entries: Iterable[PlanEntry]) -> list[_
         account.effects += entry.effects
         if entry.edited:
             account.edited_effects += entry.effects
+        else:
+            account.repeated.update(_find_repeated(run, entry))
     return sorted(accounts.values(), key=lambda account: account.name)
+
+
+def _find_repeated(run: DryRun, entry: PlanEntry) -> Iterator[ListedGrant]:
+    """Yield the future grants on schemas that a RoleAccess also declares on their database."""
+    claimed = run.deps.claim_index.owned_by((SNOWFLAKE_GROUP, *entry.resource))
+    rules = filter(None, (parse_entry(identity.name) for identity in claimed))
+    selectors = [selector for rule in rules for selector in rule.selectors]
+    for effect in entry.effects:
+        if not isinstance(effect, Granted):
+            continue
+        for grant in effect.grants:
+            on_database = grant._replace(parts=grant.parts[:1])
+            if (
+                grant.future
+                and grant != on_database
+                and any(selector.may_select(on_database) for selector in selectors)
+            ):
+                yield ListedGrant(Principal(*effect.grantee), grant)
 
 
 async def _add_listings(

@@ -279,7 +279,9 @@ async def test_crash_after_each_write_leaves_both_readers_their_access() -> None
 async def test_plan_shows_the_statements_of_the_woken_resources(rig: WatchedRig, existing: tuple[str, ...]) -> None:
     await rig.add(*existing)
     new = "ENG" if "BI" in existing else "BI"
-    entries = await rig.plan({Key("RoleAccess", "n", new.lower()): {"roleName": new, **SPECS[new]}})
+    plan = await rig.whole_plan({Key("RoleAccess", "n", new.lower()): {"roleName": new, **SPECS[new]}})
+    entries = plan.entries
+    assert {change.subject for change in plan.access} == {new}
     sent = await rig.follow(rig.declare(new))
     assert sorted(text for entry in entries for text in entry.statements) == sorted(sent)
     assert [(entry.action, entry.notes) for entry in entries if entry.action == "deny" or entry.notes] == []

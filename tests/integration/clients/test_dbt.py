@@ -135,7 +135,7 @@ def test_readers_of_the_database_and_of_a_schema_miss_no_rebuilt_model(
     tenant.wait_ready("RoleAccess", "bi")
     spec = {"name": "SEED_A", "schemaRef": {"name": "raw"}, "columns": [{"name": "ID", "type": "NUMBER"}]}
     tenant.apply("Table", "seed", spec=spec)
-    wait_until(lambda: writes_of_freehold(tenant, since, "^GRANT INSERT"), DEADLINE, "the grant", tenant.describe)
+    wait_until(lambda: bool(writes_of_freehold(tenant, since, "^GRANT INSERT")), DEADLINE, "the grant", tenant.describe)
 
 
 def test_developer_schemas_and_ci_databases(project: Project, tenant: Tenant) -> None:

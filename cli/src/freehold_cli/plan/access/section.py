@@ -96,7 +96,8 @@ async def _group_by_account(run: DryRun, entries: Iterable[PlanEntry]) -> list[_
 
 def _find_repeated(run: DryRun, entry: PlanEntry) -> Iterator[ListedGrant]:
     """Yield the future grants on schemas that a RoleAccess also declares on their database."""
-    claimed = run.deps.claim_index.owned_by((SNOWFLAKE_GROUP, *entry.resource))
+    key = entry.resource
+    claimed = run.deps.claim_index.owned_by((SNOWFLAKE_GROUP, key.kind, key.namespace, key.name))
     rules = filter(None, (parse_entry(identity.name) for identity in claimed))
     selectors = [selector for rule in rules for selector in rule.selectors]
     for effect in entry.effects:

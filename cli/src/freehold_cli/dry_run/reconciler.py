@@ -17,6 +17,7 @@ from freehold.api.blocked import Blocked
 from freehold.audit.write_tag import WriteCause
 from freehold.base.identity import Identity, Name
 from freehold.catalog.provider_reference import reader_of
+from freehold.kube.errors import Conflict
 from freehold.kube.events import EventRecorder
 from freehold.kube.memory import ScratchApi
 from freehold.kube.objects import Key, Object
@@ -44,6 +45,7 @@ _MAX_TIMER = timedelta(minutes=10)
 MAX_WAITS = 8
 """Number of times that a dry run skips time for resources that make no progress."""
 
+_MAX_CONFLICTS = 3
 _MIN_SKIP = timedelta(seconds=15)
 
 
@@ -148,11 +150,22 @@ class DryRun(ResourceReconciler):
         """Reconcile a resource once. Raises `ApiError` if the cluster cannot be read."""
         self._refused_reads.discard(key)
         with suppress(RetryableError):
-            await self(key, not_before)
+            await self._retry_conflicts(key, not_before)
         outcome = self._outcomes.pop(key, Outcome())
         if outcome.writer:
             self.snowflake.end_attempt(self.recorded(outcome.writer.resource))
         return outcome
+
+    async def _retry_conflicts(self, key: Key, not_before: float) -> None:
+        """Reconcile a resource, and again after a conflict, as the work queue does.
+
+        If two resources for one membership are deleted together, the one that revokes it writes to the other's claim.
+        """
+        for _ in range(_MAX_CONFLICTS):
+            with suppress(Conflict):
+                await self(key, not_before)
+                return
+        await self(key, not_before)
 
     def recorded(self, resource: Object) -> Recorded:
         """Return the statements of a resource so far."""

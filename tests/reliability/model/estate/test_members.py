@@ -74,6 +74,11 @@ def test_removal_of_the_permanent_membership_leaves_the_temporary_one() -> None:
     play([begin(assignment=None, members=12), declare(members=12), DAY_PASSES])
 
 
+def test_plan_revokes_a_membership_whose_two_resources_are_removed_together() -> None:
+    first = begin(assignment=None, members=12)
+    play([Step("begin", {**first.arguments, "planned": True}), declare()])
+
+
 def test_permanent_grant_that_arrives_after_an_edit_is_revoked_at_the_new_end() -> None:
     late = ("changed", 0, (-1, "timeout, late delivery", ""))
     play([begin(assignment=12), edit_until(None, late), edit_until(12), DAY_PASSES])

@@ -94,7 +94,9 @@ _GRANTS_BY_HAND = [change for change in NEIGHBOR_CHANGES if change.startswith("g
 existing_grants = st.sampled_from((None, None, None, *_GRANTS_BY_HAND))
 grants_by_hand = st.sampled_from(_GRANTS_BY_HAND[:-1])
 memberships_by_hand = st.sampled_from([change for change in CHANGES_OF_MEMBERS if change.startswith("grants")])
-lockout_settings = st.sampled_from((("corrects", True), ("disabled", True), ("disabled", False), ("disabled", None)))
+lockout_settings = st.sampled_from(
+    (("corrects", True), ("disabled", True), ("corrects", True), ("disabled", False), ("disabled", None))
+)
 hours_left = st.sampled_from((12, None, 36, 12, None, -12))
 """The hours until a membership ends, or None if it is permanent. A run never comes close to such an end."""
 member_lists = st.lists(
@@ -102,6 +104,24 @@ member_lists = st.lists(
 )
 _LOCKOUTS = ("revokes the role", "disables the user")
 changes_of_members = st.sampled_from((*_LOCKOUTS, *CHANGES_OF_MEMBERS))
+_MEMBER_RULES: dict[str, dict[str, Any]] = {
+    "lock_out": {
+        "changes": st.lists(changes_of_members, min_size=1, max_size=2),
+        "restart": st.booleans(),
+        "then": activities,
+    },
+    "edit_until": {
+        "hours": st.sampled_from((36, None, 12, -12)),
+        "day": st.sampled_from((None, "before", "after")),
+        "between": activities,
+        "then": activities,
+    },
+    "edit_lockout": {"setting": lockout_settings, "first": activities, "revert": st.booleans(), "then": activities},
+}
+"""The arguments of the rules with which a run with members starts."""
+member_steps = st.sampled_from(("edit_until", "lock_out", *_MEMBER_RULES)).flatmap(
+    lambda method: st.builds(Step, st.just(method), st.fixed_dictionaries(_MEMBER_RULES[method]))
+)
 _SUBJECTS = {**{each: each for each in CHANGES}, "neighbor's table": "table"}
 """The type of each object that others change."""
 _CHANGES = [(subject, each) for subject, type_ in _SUBJECTS.items() for each in CHANGES[type_]]
@@ -194,8 +214,15 @@ class EstateMachine(ModelMachine):
         fails_if_exists=st.sampled_from((False, False, True)),
         members=member_lists,
         disabled=st.sampled_from((False, False, None)),
-        lockouts=st.lists(st.sampled_from(_LOCKOUTS), max_size=2, unique=True),
+        data=st.data(),
     )
+    def start(self, data: st.DataObject, **options: Any) -> None:
+        """Begin a random run. Few of the rules concern members, so a run with members starts with some of those."""
+        self.begin(**options)
+        if _has_members(self):
+            for step in data.draw(st.lists(member_steps, min_size=1, max_size=3)):
+                step(self)
+
     @_recorded
     def begin(
         self,
@@ -211,13 +238,11 @@ class EstateMachine(ModelMachine):
         fails_if_exists: bool = True,
         members: Sequence[tuple[str, int | None]] = (("assignment", None),),
         disabled: bool | None = None,
-        lockouts: Sequence[str] = (),
     ) -> None:
         """Create the objects, then the neighbor's `existing` grant, and then the grants and bindings.
 
         If the run is `planned`, the plan of each of its commits is checked. `members` has the files that first declare
-        the membership, each with the hours until its end. `disabled` is the user's field. The `lockouts` follow at
-        once, so that all other steps meet them.
+        the membership, each with the hours until its end. `disabled` is the user's field.
         """
         self.files, self._webhook, self._planned = TOPICS[topic], webhook, planned
         default, grace_period = deletion
@@ -241,8 +266,6 @@ class EstateMachine(ModelMachine):
         if existing:
             self.observer.change_as_neighbor(existing)
         self._commit(changes, then)
-        if _has_members(self) and lockouts:
-            self.lock_out(lockouts, restart=False, then=IDLE)
 
     # --- Commits ---
 
@@ -415,12 +438,16 @@ class EstateMachine(ModelMachine):
         self._commit(changes, then, order)
 
     @precondition(_has_members)
-    @rule(hours=hours_left, between=activities, passes=st.booleans(), then=activities)
+    @rule(**_MEMBER_RULES["edit_until"])
     @_recorded
-    def edit_until(self, hours: int | None, between: Activity, passes: bool, then: Activity) -> None:
-        """Extend, shorten or remove the end of the membership in all files. Then a day may pass."""
-        self._commit({file: {"until": self._in_hours(hours)} for file in MEMBERSHIPS}, between)
-        if passes:
+    def edit_until(self, hours: int | None, day: str | None, between: Activity, then: Activity) -> None:
+        """Extend, shorten or remove the end of the membership in all files. A `day` may pass before or after that."""
+        if day == "before":
+            self.day_passes(restart=False, then=between)
+        self._commit(
+            {file: {"until": self._in_hours(hours)} for file in MEMBERSHIPS}, between if day == "after" else then
+        )
+        if day == "after":
             self.day_passes(restart=False, then=then)
 
     @precondition(_has_members)
@@ -434,7 +461,7 @@ class EstateMachine(ModelMachine):
         self._act(then)
 
     @precondition(_has_members)
-    @rule(changes=st.lists(changes_of_members, min_size=1, max_size=2), restart=st.booleans(), then=activities)
+    @rule(**_MEMBER_RULES["lock_out"])
     @_recorded
     def lock_out(self, changes: Sequence[str], restart: bool, then: Activity) -> None:
         """Lock the user out by hand, or let it in. With `restart`, the controller was down."""
@@ -458,10 +485,11 @@ class EstateMachine(ModelMachine):
         self.declare_members(members, alone=True, order="apply first", then=then)
 
     @precondition(_has_members)
-    @rule(setting=lockout_settings, first=activities, revert=st.booleans(), then=activities)
+    @rule(**_MEMBER_RULES["edit_lockout"])
     @_recorded
     def edit_lockout(self, setting: tuple[str, bool | None], first: Activity, revert: bool, then: Activity) -> None:
-        """Make an edit that can end a lock-out, and possibly revert it."""
+        """Revoke the role and disable the user by hand, make an edit that can end that, and possibly revert it."""
+        self.lock_out(_LOCKOUTS, restart=False, then=first)
         self._commit({file: dict([setting]) for file in ("user", *MEMBERSHIPS)}, first)
         if revert:
             self.revert("apply first", then)

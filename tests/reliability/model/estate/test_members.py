@@ -26,7 +26,7 @@ def by_hand(change: str) -> Step:
 
 
 def edit_until(hours: int | None, then: Activity = SETTLE) -> Step:
-    return Step("edit_until", {"hours": hours, "between": then, "passes": False, "then": IDLE})
+    return Step("edit_until", {"hours": hours, "day": None, "between": IDLE, "then": then})
 
 
 def declare(**members: int | None) -> Step:
@@ -36,6 +36,7 @@ def declare(**members: int | None) -> Step:
 
 
 def edit_once(field: str) -> Step:
+    """Return the step that locks the user out, sets a field and reverts that."""
     return Step("edit_lockout", {"setting": (field, True), "first": SETTLE, "revert": True, "then": SETTLE})
 
 
@@ -43,7 +44,7 @@ SCENARIOS: Mapping[str, tuple[int | None, Sequence[Step]]] = {
     "revoked membership is kept": (12, [by_hand("revokes the role"), edit_until(36), DAY_PASSES]),
     "disabled user is kept": (None, [by_hand("disables the user")]),
     "dropped user is kept": (None, [by_hand("drops the user")]),
-    "lock-out is corrected on request": (None, [by_hand("revokes the role"), edit_once("corrects")]),
+    "lock-out is corrected on request": (None, [edit_once("corrects")]),
     "membership is extended": (12, [edit_until(36), DAY_PASSES]),
     "membership is shortened": (None, [edit_until(12), DAY_PASSES]),
     "membership becomes permanent": (12, [edit_until(None), DAY_PASSES]),
@@ -66,7 +67,7 @@ def test_situation_is_reached_without_a_violation(situation: str, file: str) -> 
 
 def test_user_is_enabled_by_an_edit_that_disables_it_and_its_revert() -> None:
     machine = EstateMachine()
-    run_scenario(machine, [begin(), by_hand("disables the user"), edit_once("disabled")])
+    run_scenario(machine, [begin(), edit_once("disabled")])
     assert [user.disabled for user in machine.observer.snapshot.of("user")] == [False]
 
 
@@ -77,6 +78,11 @@ def test_removal_of_the_permanent_membership_leaves_the_temporary_one() -> None:
 def test_plan_revokes_a_membership_whose_two_resources_are_removed_together() -> None:
     first = begin(assignment=None, members=12)
     play([Step("begin", {**first.arguments, "planned": True}), declare()])
+
+
+def test_only_the_plan_fails_for_a_new_member_that_does_not_exist() -> None:
+    first = Step("begin", {**begin().arguments, "planned": True})
+    play([first, Step("remove", {"files": [1], "forced": True, "then": SETTLE}), declare(members=None), edit_until(12)])
 
 
 def test_permanent_grant_that_arrives_after_an_edit_is_revoked_at_the_new_end() -> None:

@@ -94,7 +94,10 @@ SCENARIOS: Mapping[str, tuple[str, Sequence[Step]]] = {
     "a revoked membership is not reported": ("does not report the lock-out", REVOKED),
     "driftPolicy correct keeps a revoked membership": (
         "the role lacks",
-        [*REVOKED, step("edit_lockout", setting=("corrects", True), first=SETTLE, revert=False, then=SETTLE)],
+        [
+            members.begin(members=None),
+            step("edit_lockout", setting=("corrects", True), first=SETTLE, revert=False, then=SETTLE),
+        ],
     ),
     "a disabled user is enabled": ("undoes the lock-out", [members.begin(), members.by_hand("disables the user")]),
     "a dropped user is created again": ("undoes the lock-out", [members.begin(), members.by_hand("drops the user")]),

@@ -34,7 +34,7 @@ from tests.reliability.model.estate.plans.effects import (
 )
 from tests.reliability.model.estate.plans.planning import Planned, plan
 from tests.reliability.model.estate.plans.replica import Manifests, Replica
-from tests.reliability.model.estate.resources import ready_condition
+from tests.reliability.model.estate.resources import has_expired, links, ready_condition
 
 COUNTS = (
     "plans compared",
@@ -199,7 +199,22 @@ class PlanCheck:
             blocked = replica.settle(order)
             if trace:
                 _trace_apply(replica, denied, blocked, trace)
-            return self._result(replica.account, denied | blocked)
+            return self._result(replica.account, denied | blocked | self._adding_missing_members(replica))
+
+    def _adding_missing_members(self, replica: Replica) -> set[Key]:
+        """Return the RoleAccess resources that add a member who does not exist. Only their plan fails."""
+        users = replica.env.users
+        snapshot = Snapshot.take(replica.account.catalog)
+        earlier = (resource for resource in self._env.users.resources if file_of(resource.key) == "members")
+        known = [links(self._env.users, resource)["user"] for resource in earlier if resource.status]
+        adding = set()
+        for resource in users.resources:
+            if file_of(resource.key) != "members" or has_expired(users, resource):
+                continue
+            name = links(users, resource)["user"]
+            if name not in known and ("user", name) not in snapshot.objects:
+                adding.add(resource.key)
+        return adding
 
     def _result(self, copy: EstateAccount, blocked: set[Key]) -> Result:
         rejected = {each.text for each in copy.journal.since() if each.outcome != OK and not each.is_read_only}

@@ -13,6 +13,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any, Literal
 
+from freehold.admission.grant_rules import rule_of
 from freehold.api.annotations import FINALIZER
 from freehold.api.messages import Reader
 from freehold.api.reasons import Reason
@@ -37,6 +38,7 @@ from freehold.kube.errors import AlreadyExists
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
+from freehold.snowflake.grants.expiration import declared_until
 from freehold.snowflake.grants.object_scope import parse_bulk_ownership
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.capabilities import Query
@@ -121,9 +123,11 @@ def _with_proof(claim: ClaimSpec, resource: Object, proof: Proof) -> ClaimSpec:
     kind = KINDS[resource.kind]
     if kind.is_grant_rule:
         # A role that the resource grants is assumed to have been observed, so a missing one is a lock-out.
-        membership = ObservedMembership(granted_on=milliseconds(proof.time), created_on=())
+        # That ends at its `until`, so the extension of an expired membership is planned as a GRANT.
+        until = declared_until(resource.spec, rule_of(claim).grantee)
+        membership = ObservedMembership(granted_on=milliseconds(proof.time), created_on=(), until=until)
         grant_option = resource.spec.get("withGrantOption")
-        record = GrantRecord(proof=proof, applied=True, membership=membership, grant_option=grant_option)
+        record = GrantRecord(proof=proof, applied=True, membership=membership, grant_option=grant_option, until=until)
         return claim.model_copy(update={"grant": record})
     if parse_bulk_ownership(claim.identity.identity.name):
         return claim

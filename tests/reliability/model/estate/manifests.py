@@ -134,7 +134,7 @@ class Commit:
         if file in NAMED:
             previous = manifest.previous_name and f"{file.upper()}_{manifest.previous_name}"
             spec |= {"name": self._name(file), "previousName": previous, "access": ACCESS_FOR_ALL}
-        if manifest.by_name and file in (*GRANTS, "assignment"):
+        if manifest.by_name and file in (*GRANTS, *MEMBERSHIPS):
             namespace = self.files[grantee_of(file)].namespace
             if namespace != manifest.namespace:
                 spec["granteeNamespace"] = namespace
@@ -234,8 +234,8 @@ def containers_of(file: str) -> tuple[str, ...]:
 
 
 def grantee_of(file: str) -> str:
-    """Return the file that declares the grantee of a grant or a membership."""
-    return "user" if file in MEMBERSHIPS else "role"
+    """Return the file that declares the grantee of a grant or an assignment, or the role of a RoleAccess."""
+    return "user" if file == "assignment" else "role"
 
 
 def file_of(key: Key) -> str:

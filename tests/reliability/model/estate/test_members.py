@@ -21,6 +21,10 @@ def begin(**members: int | None) -> Step:
     return Step("begin", {**options, **users, "planned": False, "then": SETTLE})
 
 
+def planned(first: Step) -> Step:
+    return Step("begin", {**first.arguments, "planned": True})
+
+
 def by_hand(change: str) -> Step:
     return Step("lock_out", {"changes": [change], "restart": True, "then": SETTLE})
 
@@ -76,13 +80,27 @@ def test_removal_of_the_permanent_membership_leaves_the_temporary_one() -> None:
 
 
 def test_plan_revokes_a_membership_whose_two_resources_are_removed_together() -> None:
-    first = begin(assignment=None, members=12)
-    play([Step("begin", {**first.arguments, "planned": True}), declare()])
+    play([planned(begin(assignment=None, members=12)), declare()])
+
+
+def test_plan_without_a_cluster_grants_an_expired_membership_that_is_extended() -> None:
+    machine = EstateMachine()
+    run_scenario(machine, [planned(begin(members=12)), DAY_PASSES, edit_until(36)])
+    assert machine.plans.counts["plans without a cluster"] == 1
+
+
+def test_plan_passes_although_a_user_is_dropped() -> None:
+    play([planned(begin(assignment=None)), by_hand("drops the user"), declare(assignment=None)])
+
+
+def test_plan_passes_although_an_edit_waits_for_a_lockout() -> None:
+    removal = {"setting": ("disabled", None), "first": SETTLE, "revert": False, "then": SETTLE}
+    play([planned(begin()), Step("edit_lockout", removal)])
 
 
 def test_only_the_plan_fails_for_a_new_member_that_does_not_exist() -> None:
-    first = Step("begin", {**begin().arguments, "planned": True})
-    play([first, Step("remove", {"files": [1], "forced": True, "then": SETTLE}), declare(members=None), edit_until(12)])
+    drop_user = Step("remove", {"files": [1], "forced": True, "then": SETTLE})
+    play([planned(begin()), drop_user, declare(members=None), edit_until(12)])
 
 
 def test_permanent_grant_that_arrives_after_an_edit_is_revoked_at_the_new_end() -> None:

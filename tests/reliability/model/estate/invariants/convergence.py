@@ -107,12 +107,19 @@ class FinalState:
 
     @property
     def grantee_unowned(self) -> bool:
-        """True if a namespace other than the expected one owns the grantee, or its own resource is not Ready."""
-        resource, users, file = self.resource, self.env.users, grantee_of(file_of(self.resource.key))
-        if not gives_access(resource):
+        """True if a namespace other than the expected one owns a grantee, or its own resource is not Ready."""
+        spec = self.resource.spec
+        if not gives_access(self.resource):
             return False
+        if "members" in spec and self._is_unowned("user", spec["members"].get("namespace")):
+            return True
+        return self._is_unowned(grantee_of(file_of(self.resource.key)), spec.get("granteeNamespace"))
+
+    def _is_unowned(self, file: str, named: str | None) -> bool:
+        """See `grantee_unowned`. `file` declares the grantee, and `named` is its namespace according to the spec."""
+        resource = self.resource
+        users = self.env.users
         name = links(users, resource).get(file)
-        named = resource.spec.get("granteeNamespace") or resource.spec.get("members", {}).get("namespace")
         claims = (ClaimSpec.model_validate(each.spec) for each in users.claims)
         owners = {each.holder.namespace for each in claims if each.ownership and each.identity.identity.parts == name}
         expected = named or references(resource).get(file, resource.key).namespace

@@ -2,7 +2,7 @@
 
 Both start from a copy of the run, with all its drift, pending work and traces of faults. The planned statements are
 executed in one copy of the account, and the controllers settle in another. The two must have the same effects, and
-the plan must deny exactly the resources that the webhook denies or that end blocked.
+the plan must deny exactly the resources that the webhook denies or that end blocked, except as `verdicts.py` says.
 """
 
 from __future__ import annotations
@@ -34,7 +34,8 @@ from tests.reliability.model.estate.plans.effects import (
 )
 from tests.reliability.model.estate.plans.planning import Planned, plan
 from tests.reliability.model.estate.plans.replica import Manifests, Replica
-from tests.reliability.model.estate.resources import has_expired, links, ready_condition
+from tests.reliability.model.estate.plans.verdicts import Verdicts
+from tests.reliability.model.estate.resources import ready_condition
 
 COUNTS = (
     "plans compared",
@@ -64,11 +65,15 @@ _BASE_INTERVAL = 3
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """The effects of a commit, the resources that it leaves denied or blocked, and the statements that fail."""
+    """The effects of a commit, the resources that it leaves denied or blocked, and the statements that fail.
+
+    A plan may pass or deny the `undecided` resources.
+    """
 
     effects: set[Effect]
     blocked: set[Key]
     rejected: set[str]
+    undecided: frozenset[Key] = frozenset()
 
     def without_interruptions(self) -> Result:
         """Return the result without the grants that are both revoked and made."""
@@ -78,12 +83,13 @@ class Result:
 
     def difference(self, applied: Result) -> str:
         """Describe how this result of a plan differs from that of the apply. Return "" if it does not."""
+        blocked = applied.blocked - applied.undecided
         parts: dict[str, Collection[object]] = {
             "shows effects that do not happen": self.effects - applied.effects,
             "omits effects": applied.effects - self.effects,
-            "denies resources that are applied": self.blocked - applied.blocked,
+            "denies resources that are applied": self.blocked - applied.blocked - applied.undecided,
             # A statement that only Snowflake can reject blocks its resource.
-            "passes resources that are blocked": set() if self.rejected else applied.blocked - self.blocked,
+            "passes resources that are blocked": set() if self.rejected else blocked - self.blocked,
             "has statements that cannot be executed": self.rejected - applied.rejected,
         }
         return ", and ".join(f"{text}: {sorted(map(str, each))}" for text, each in parts.items() if each)
@@ -130,7 +136,7 @@ class PlanCheck:
         variants: dict[str, dict[str, Any]] = {"with --base": {}}
         # Only the cluster knows of the objects that no base manifest declares, and that an old name is still reserved.
         has_old_claims = any(each.spec.keys() & {"released", "pointer"} for each in self._env.users.claims)
-        if not has_old_claims and not self._has_unmanaged_lockout(base):
+        if not has_old_claims and not self._edits_disabled_user(manifests, base):
             variants["without a cluster"] = {"cluster": False, "connection": SETTINGS}
         for name, options in variants.items():
             planned = self._plan(manifests, base=[*self._settings(), *base.values()], **options)
@@ -143,10 +149,11 @@ class PlanCheck:
                 self._fail(f"the plan {name}", planned, difference)
             self.counts[f"plans {name}"] += 1
 
-    def _has_unmanaged_lockout(self, base: Manifests) -> bool:
-        """Return True if a user is disabled, and no manifest has that field. Only its claim shows who has set it."""
-        is_managed = any("disabled" in manifest["spec"] for manifest in base.values())
-        return not is_managed and any(user.disabled for user in Snapshot.take(self._account.catalog).of("user"))
+    def _edits_disabled_user(self, manifests: Manifests, base: Manifests) -> bool:
+        """Return True if a commit edits `disabled` of a disabled user. Only its claim shows who has disabled it."""
+        common = manifests.keys() & base.keys()
+        is_edited = any(manifests[key]["spec"].get("disabled") != base[key]["spec"].get("disabled") for key in common)
+        return is_edited and any(user.disabled for user in Snapshot.take(self._account.catalog).of("user"))
 
     def _is_applied(self, base: Manifests) -> bool:
         """Return True if the cluster has exactly these manifests, and the account has no drift from them."""
@@ -199,22 +206,9 @@ class PlanCheck:
             blocked = replica.settle(order)
             if trace:
                 _trace_apply(replica, denied, blocked, trace)
-            return self._result(replica.account, denied | blocked | self._adding_missing_members(replica))
-
-    def _adding_missing_members(self, replica: Replica) -> set[Key]:
-        """Return the RoleAccess resources that add a member who does not exist. Only their plan fails."""
-        users = replica.env.users
-        snapshot = Snapshot.take(replica.account.catalog)
-        earlier = (resource for resource in self._env.users.resources if file_of(resource.key) == "members")
-        known = [links(self._env.users, resource)["user"] for resource in earlier if resource.status]
-        adding = set()
-        for resource in users.resources:
-            if file_of(resource.key) != "members" or has_expired(users, resource):
-                continue
-            name = links(users, resource)["user"]
-            if name not in known and ("user", name) not in snapshot.objects:
-                adding.add(resource.key)
-        return adding
+            verdicts = Verdicts(self._env.users, replica)
+            failing = denied | (blocked - verdicts.locked_out) | verdicts.adding_missing_members
+            return replace(self._result(replica.account, failing), undecided=verdicts.undecided - denied)
 
     def _result(self, copy: EstateAccount, blocked: set[Key]) -> Result:
         rejected = {each.text for each in copy.journal.since() if each.outcome != OK and not each.is_read_only}

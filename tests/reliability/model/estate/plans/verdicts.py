@@ -1,0 +1,67 @@
+"""The resources for which the verdict of a plan differs from their conditions after the apply, as documented."""
+
+from __future__ import annotations
+
+from freehold.api.reasons import Reason
+from freehold.kube.objects import Key, Object
+from tests.reliability.model.estate.account import Snapshot
+from tests.reliability.model.estate.manifests import file_of
+from tests.reliability.model.estate.plans.replica import Replica
+from tests.reliability.model.estate.resources import has_condition, has_expired, links, ready_condition
+from tests.reliability.model.users import SimulatedUsers
+
+
+class Verdicts:
+    """Compares the cluster `before` a commit with the replica to which that was applied."""
+
+    def __init__(self, before: SimulatedUsers, replica: Replica) -> None:
+        self._before = before
+        self._after = replica.env.users
+        self._snapshot = Snapshot.take(replica.account.catalog)
+
+    @property
+    def locked_out(self) -> set[Key]:
+        """The resources that wait for a lock-out. Their plan passes, so that an incident stops no pull request."""
+        reasons = (Reason.EXTERNAL_OBJECT_MISSING, Reason.LOCKOUT_KEPT)
+        drifted = (resource for resource in self._after.resources if has_condition(resource, "DriftDetected"))
+        return {resource.key for resource in drifted if _reason(resource) in reasons}
+
+    @property
+    def adding_missing_members(self) -> set[Key]:
+        """The RoleAccess resources that add a member who does not exist. They are Ready, but their plan fails."""
+        adding = set()
+        for resource in self._after.resources:
+            if file_of(resource.key) != "members" or resource.deleting:
+                continue
+            name = links(self._after, resource)["user"]
+            stored = self._before.get(resource.key)
+            is_new = stored is None or links(self._before, stored)["user"] != name
+            if is_new and ("user", name) not in self._snapshot.objects:
+                adding.add(resource.key)
+        return adding
+
+    @property
+    def undecided(self) -> frozenset[Key]:
+        """The resources that a plan may pass or deny.
+
+        An unchanged resource that waits for a dependency passes if a lock-out is the cause. An expired membership stays
+        Ready without its role or user, but the plan that drops one of them asks to remove the manifest too.
+        """
+        has_lockout = bool(self.locked_out)
+        undecided = set()
+        for resource in self._after.resources:
+            stored = self._before.get(resource.key)
+            is_unchanged = stored is not None and stored.spec == resource.spec
+            if has_lockout and is_unchanged and _reason(resource) == Reason.DEPENDENCY_NOT_READY:
+                undecided.add(resource.key)
+            if has_expired(self._after, resource) and self._lacks_object(resource):
+                undecided.add(resource.key)
+        return frozenset(undecided)
+
+    def _lacks_object(self, resource: Object) -> bool:
+        return any(named not in self._snapshot.objects for named in links(self._after, resource).items())
+
+
+def _reason(resource: Object) -> str | None:
+    ready = ready_condition(resource)
+    return ready.reason if ready else None

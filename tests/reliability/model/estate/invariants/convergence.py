@@ -16,6 +16,7 @@ from tests.reliability.model.estate.invariants.selection import named_objects, r
 from tests.reliability.model.estate.manifests import KIND_OF, NAMED, file_of, grantee_of
 from tests.reliability.model.estate.observer import Observer
 from tests.reliability.model.estate.resources import (
+    corrects_lockouts,
     declared_access,
     fails_if_exists,
     gives_access,
@@ -232,6 +233,11 @@ class FinalState:
         return self.resource.deleting and ready is not None and "contains objects managed by" in ready.message
 
     @property
+    def is_locked_out(self) -> bool:
+        """True for a user that others have disabled, unless the resource asks to correct that."""
+        return self.instance in self.observer.lockouts.disabled and not corrects_lockouts(self.resource)
+
+    @property
     def has_contents(self) -> bool:
         """True if the object can contain others, or a resource may still use it."""
         return file_of(self.resource.key) in ("database", "schema", "policy", "tag")
@@ -259,6 +265,7 @@ REASON_CHECKS: Mapping[Reason, Callable[[FinalState], bool]] = {
     Reason.NOT_ALLOWED_BY_OWNER: lambda state: state.foreign_reference_missing,
     Reason.IDENTITY_CHANGED: lambda state: state.holds_other_name or state.link_broken,
     Reason.RENAMING: lambda state: state.rename_blocked and state.link_broken,
+    Reason.LOCKOUT_KEPT: lambda state: state.is_locked_out,
     Reason.IMMUTABLE_FIELD: lambda state: file_of(state.resource.key) == "table",
     Reason.PRIVILEGE_NOT_REVOKED: lambda state: state.awaits_rule,
     Reason.DELETING: lambda state: state.may_own_objects,

@@ -35,7 +35,7 @@ from tests.reliability.model.estate.plans.effects import (
 from tests.reliability.model.estate.plans.planning import Planned, plan
 from tests.reliability.model.estate.plans.replica import Manifests, Replica
 from tests.reliability.model.estate.plans.verdicts import Verdicts
-from tests.reliability.model.estate.resources import ready_condition
+from tests.reliability.model.estate.resources import has_condition, ready_condition
 
 COUNTS = (
     "plans compared",
@@ -67,13 +67,14 @@ _BASE_INTERVAL = 3
 class Result:
     """The effects of a commit, the resources that it leaves denied or blocked, and the statements that fail.
 
-    A plan may pass or deny the `undecided` resources.
+    A plan may pass or deny the `undecided` resources. With `revokes_later`, undeclared grants are not due yet.
     """
 
     effects: set[Effect]
     blocked: set[Key]
     rejected: set[str]
     undecided: frozenset[Key] = frozenset()
+    revokes_later: bool = False
 
     def without_interruptions(self) -> Result:
         """Return the result without the grants that are both revoked and made."""
@@ -208,7 +209,10 @@ class PlanCheck:
                 _trace_apply(replica, denied, blocked, trace)
             verdicts = Verdicts(self._env.users, replica)
             failing = denied | (blocked - verdicts.locked_out) | verdicts.adding_missing_members
-            return replace(self._result(replica.account, failing), undecided=verdicts.undecided - denied)
+            result = self._result(replica.account, failing)
+            roles = (resource for resource in replica.env.users.resources if "undeclared" in resource.spec)
+            revokes_later = any(has_condition(role, "UndeclaredGrants") for role in roles)
+            return replace(result, undecided=verdicts.undecided - denied, revokes_later=revokes_later)
 
     def _result(self, copy: EstateAccount, blocked: set[Key]) -> Result:
         rejected = {each.text for each in copy.journal.since() if each.outcome != OK and not each.is_read_only}

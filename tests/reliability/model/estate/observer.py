@@ -169,8 +169,8 @@ class Observer(ModelListener):
         if file in MEMBERSHIPS:
             self.lockouts.on_reconciled(resource, self.snapshot)
             self._reach("expired entry is Ready", has_expired(users, resource))
-        elif file == "user" and not resource.spec.get("disabled"):
-            self.lockouts.on_user_reconciled(object_of(users, self.snapshot, resource))
+        elif file == "user":
+            self.lockouts.on_user_reconciled(resource, object_of(users, self.snapshot, resource))
 
     def change_as_neighbor(self, change: str) -> None:
         self.execute_as_others(neighbor_statement(self.snapshot, change))

@@ -67,15 +67,15 @@ class LockoutInvariant:
         for resource in users.resources:
             if file_of(resource.key) != "user":
                 continue
-            if resource.spec.get("disabled"):
+            if _may_lift_lockout(resource):
                 self._observed_enabled.clear()
             elif resource.deleting:
                 # The deletion is about to disable the user. Nothing tells that from the same statement by others.
                 self._observed_enabled -= {user for user in snapshot.of("user") if not user.disabled}
 
-    def on_user_reconciled(self, user: Instance | None) -> None:
+    def on_user_reconciled(self, resource: Object, user: Instance | None) -> None:
         """Record a user whose resource is Ready after a reconcile that saw it as it is."""
-        if user and not user.disabled:
+        if user and not user.disabled and not _may_lift_lockout(resource):
             self._observed_enabled.add(user)
 
     def on_reconciled(self, resource: Object, snapshot: Snapshot) -> None:
@@ -182,6 +182,11 @@ class LockoutInvariant:
         for observers in self._observers.values():
             for uid in observers.keys() - declaring:
                 del observers[uid]
+
+
+def _may_lift_lockout(user: Object) -> bool:
+    """Return True for the edits after which a user is enabled. An interrupted update is finished after their revert."""
+    return bool(user.spec.get("disabled")) or corrects_lockouts(user)
 
 
 def _declaring_memberships(resources: Iterable[Object]) -> list[Object]:

@@ -436,6 +436,12 @@ TERMINAL_ERRORS = (
     ),
     KnownError((3038,), "READ and WRITE apply to internal stages, and USAGE to external stages"),
     KnownError((3042,), "the grant is not allowed for a system role", unconfirmed=True),
+    KnownError((4903,), "only a user's membership of an account role can expire", "Remove until."),
+    KnownError(
+        (4904,),
+        "the membership of the only ACCOUNTADMIN cannot expire",
+        "Grant ACCOUNTADMIN to another user permanently first.",
+    ),
     KnownError((3111,), "the object type does not support bulk grants"),
     KnownError((3104, 3105), "privileges on shared objects cannot be granted"),
     KnownError(

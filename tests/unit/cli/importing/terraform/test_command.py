@@ -164,8 +164,8 @@ def test_no_secret_is_written_and_a_second_run_gives_the_same_bytes(tmp_path: Pa
         ("snowflake_table.a", {"values": IN_S | {"name": "A", "column": 7}}, "expected form", False),
         (
             "snowflake_grant_account_role.a",
-            {"values": {"role_name": "A", "user_name": "B", "until": "x"}},
-            "for until",
+            {"values": {"role_name": "A", "user_name": "B", "only_from": "x"}},
+            "for only_from",
             False,
         ),
     ],

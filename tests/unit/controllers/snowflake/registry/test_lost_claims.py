@@ -102,6 +102,7 @@ async def test_claim_stays_until_its_marker_is_dropped(cluster: Cluster) -> None
 async def test_deletion_without_a_claim_warns(cluster: Cluster) -> None:
     on_warehouse = {"objectType": "WAREHOUSE", "objectName": "W"}
     spec = {"accountRole": "PUBLIC", "privileges": ["USAGE"], "onAccountObject": on_warehouse}
+    spec |= {"managementPolicies": {"adoptionPolicy": "fail-if-exists"}}
     await cluster.reconcile(grant := cluster.apply("GrantPrivilegesToAccountRole", "g", spec))
     cluster.lose_claims()
     await cluster.settle()

@@ -18,7 +18,7 @@ ACCESS = {"roleName": "READER", "warehouses": [{"name": "W", "level": "Use"}]}
 
 CASES: dict[str, tuple[str, dict[str, Any], str]] = {
     "warehouse": ("RoleAccess", ACCESS, "CREATE WAREHOUSE W"),
-    "user": ("RoleAccess", {"roleName": "READER", "members": {"users": ["JANE"]}}, "CREATE USER JANE"),
+    "user": ("AccountRoleAssignment", {"roleName": "READER", "toUser": "JANE"}, "CREATE USER JANE"),
     "schema": ("Sequence", {**IN_SCHEMA, "schemaName": "S", "name": "Q"}, "CREATE SCHEMA D.S"),
     "table in a query": (
         "View",

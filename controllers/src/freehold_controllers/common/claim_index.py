@@ -36,7 +36,7 @@ _ContainerKey = tuple[str, tuple[str, ...]]
 """Account key and outermost name part. Bindings have no container, so their name is empty."""
 
 _BulkKey = tuple[str, str]
-"""Account key and outermost name part of the objects that a binding applies to. `*` stands for any pattern."""
+"""Account key and outermost name part of the objects that a binding applies to. It is `*` for any pattern."""
 
 _Selector = tuple[str | int | None, ...]
 """A key that claims are looked up by, such as `("released", namespace)`. It covers all kinds, as a live list does."""
@@ -149,7 +149,10 @@ class ClaimIndex:
             self._add_follower(name, Follower(holder, released=not spec.held, objects=followed_objects(spec)))
 
     def _add_binding(self, name: str, identity: Identity, spec: ClaimSpec, holder: Key) -> None:
-        """Index a binding for the events that wake its holder. One that may own something is a follower too."""
+        """Index a binding for the events that wake its holder.
+
+        A grant that waits for its table has no proof, and so is no follower yet. `_unproven` finds it by that table.
+        """
         if key := _bulk_key(identity):
             is_applied = spec.proof is not None and not (spec.grant and spec.grant.revoked)
             binding = BulkBinding(identity, holder, is_applied, spec.grant.awaited_schemas if spec.grant else None)

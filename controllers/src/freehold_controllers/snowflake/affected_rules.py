@@ -25,7 +25,7 @@ from freehold_controllers.common.dependencies import holder_key
 def find_woken(index: ClaimIndex, before: Object | None, after: Object | None) -> set[Key]:
     """Return the resources to enqueue for an update or deletion of a claim, which the index must have seen.
 
-    A claim is written before its statement, so a new claim has no news. Nor has the first listing after a start.
+    A new claim wakes nothing, because it is written before its statement. Nor does the first listing after a start.
     """
     if before is None:
         return set()
@@ -113,7 +113,10 @@ def _woken_by_future_grants(index: ClaimIndex, identity: Identity, before: Objec
 
 
 def _woken_by_release(index: ClaimIndex, claim: Object) -> Iterator[Key]:
-    """Yield the rules with future ownership on a database, if a claim may have been that on the owner of a schema."""
+    """Yield the rules with future ownership on a database, after the deletion of a claim that may concern it.
+
+    If a schema no longer has a future owner of its own, such a rule must repeat its ownership there.
+    """
     if "reservation" not in claim.spec and "attachment" not in claim.spec:
         return
     with suppress(ValueError):

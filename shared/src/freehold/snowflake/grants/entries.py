@@ -169,7 +169,7 @@ class Selector:
 
     @cached_property
     def selects_unknown_privileges(self) -> bool:
-        """True for ALL PRIVILEGES, which stands for the privileges that this release does not know, and grants none.
+        """True for ALL PRIVILEGES, which selects the privileges that this release does not know, and grants none.
 
         `allPrivileges` has this rule besides one for each known privilege. If GRANT ALL was once sent by another tool,
         it has granted more than those, and the removal of the resource must revoke them too.

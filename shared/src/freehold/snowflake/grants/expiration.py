@@ -2,6 +2,8 @@
 
 Throughout, None is the expiration of a permanent membership, and is later than any time. Source: "Temporary role grants
 to users" on the page "GRANT ROLE" of the Snowflake SQL reference.
+
+`planner/grants/temporary.py` has the effect of these times on a rule.
 """
 
 from __future__ import annotations

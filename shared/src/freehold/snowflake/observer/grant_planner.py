@@ -21,7 +21,7 @@ from freehold.snowflake.planner.grants import instances, lockouts, reports
 from freehold.snowflake.planner.grants.absence import find_absent, is_member_unlisted
 from freehold.snowflake.planner.grants.clones import format_clones, possible_clones, update_clones
 from freehold.snowflake.planner.grants.decision import Action, Decision, decide
-from freehold.snowflake.planner.grants.exceptions import with_withheld
+from freehold.snowflake.planner.grants.except_names import with_withheld
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, ListingKey, Objects, TypedName
 from freehold.snowflake.planner.grants.needed_listings import listings_for, listings_to_follow, listings_with
 from freehold.snowflake.planner.grants.reports import FutureGrantLimits
@@ -202,7 +202,7 @@ class GrantPlanner:
         # The claim on a database or schema counts only while no other one has taken its name.
         containers = {name.parts[:depth] for _, name in names for depth in range(1, len(name.parts))}
         owned = await cluster.find_owned(names, await self.list_containers(containers, objects))
-        return [replace(rule, owned=owned) for rule in rules]
+        return [replace(rule, owned_objects=owned) for rule in rules]
 
     def _with_clones(self, rule: GrantRule, account: Account) -> GrantRule:
         """Return a rule with its `GrantRecord.clones`. They are recorded, because a clone's claim may end first."""

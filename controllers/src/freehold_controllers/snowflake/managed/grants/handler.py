@@ -341,7 +341,7 @@ class ResourceRules:
         for decision in decisions:
             if blocked := reports.check_removed(decision):
                 yield blocked
-        if blocked := reports.check_awaited(decisions):
+        if blocked := reports.check_awaited_futures(decisions):
             yield blocked
 
     def _check_exceptions(self, decisions: Iterable[Decision], role: str) -> Iterator[Blocked]:

@@ -36,7 +36,7 @@ _Revoke = Callable[[ReconcileContext, ManagedResource, Sequence[Claim]], Awaitab
 
 
 async def revoke_removed_access(ctx: ReconcileContext, blocked: Blocked) -> Blocked:
-    """Revoke the grants, times and options that have left the spec, although the reconcile has ended with `blocked`.
+    """Revoke the removed grants and grant options and the ended memberships, although the reconcile is `blocked`.
 
     Return the failure to report. It is retried as soon as a revocation can continue.
     """

@@ -38,7 +38,7 @@ def find_absent(rule: GrantRule, account: Account) -> Absent | None:
 
 
 def absent_grantee(rule: GrantRule) -> Absent:
-    """Return the value that stands for the grantee of a rule."""
+    """Return the `Absent` that names the grantee of a rule."""
     return Absent(rule.grantee.type, str(Name(rule.grantee.parts)))
 
 

@@ -23,7 +23,7 @@ have the current names.
 or inherited grant is not made on a database with a schema in which the rule is refused. A pattern makes no future grant
 on a type that the account's edition lacks.
 
-**An exact exception that matches nothing** (`exceptions.py`) may have been renamed. Until it matches, the rule grants
+**An exact exception that matches nothing** (`except_names.py`) may have been renamed. Until it matches, the rule grants
 nothing on or in the names of that level that it has not reached yet, and gives up no match that has left its pattern.
 
 **A missing member** (`absence.py`) of a RoleAccess is no failure. It gets the role once it exists.
@@ -79,7 +79,7 @@ from freehold.claims.model import GrantRecord, Proof
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
 from freehold.snowflake.grants.expiration import has_passed, is_later, longest
 from freehold.snowflake.grants.grant import Grant, Grantee, depth_of
-from freehold.snowflake.planner.grants import exceptions, instances, lockouts, temporary
+from freehold.snowflake.planner.grants import except_names, instances, lockouts, temporary
 from freehold.snowflake.planner.grants.absence import Absent, absent_grantee, find_absent
 from freehold.snowflake.planner.grants.clones import precedes_clone
 from freehold.snowflake.planner.grants.instances import Recorded
@@ -156,7 +156,7 @@ class Decision:
     desired: Collection[Grant] = ()
     steps: set[Step] = field(default_factory=set)
     absent: Absent | None = None
-    unmatched: Sequence[exceptions.ExactException] = ()
+    unmatched: Sequence[except_names.ExceptName] = ()
     is_refused: bool = False
     conflicts: set[GrantTo] = field(default_factory=set)
     adopted: set[GrantTo] = field(default_factory=set)
@@ -320,7 +320,7 @@ def _decide_grants(selection: Selection, proven: _ProvenRules, account: Account,
     if selection.has_ended:
         return _decide_ended(selection, account, proof)
     decision = Decision(selection, rule.record, absent=find_absent(rule, account))
-    decision.unmatched = exceptions.find_unmatched(rule, account.objects)
+    decision.unmatched = except_names.find_unmatched(rule, account.objects)
     if _would_reach_refused_schema(selection):
         decision.is_refused = True
         return decision
@@ -427,7 +427,7 @@ def _may_adopt(selection: Selection, grant_to: GrantTo) -> bool:
         return False
     _, grant = grant_to
     # No namespace owns the account.
-    return rule.may_adopt or (bool(grant.parts) and object_of(selection.grants[grant_to], grant) in rule.owned)
+    return rule.may_adopt or (bool(grant.parts) and object_of(selection.grants[grant_to], grant) in rule.owned_objects)
 
 
 def _unowned_grants(selection: Selection, proven: _ProvenRules, account: Account) -> set[GrantTo]:
@@ -570,7 +570,7 @@ def _record_in_effect(decision: Decision, desired: dict[Grant, Selector], object
         objects.created_on(*object_of(selector, grant)) for grant, selector in desired.items() if selector.is_pattern
     )
     record = decision.record
-    newest = latest((record.newest, *match_times, *exceptions.creation_times(decision.rule, objects)))
+    newest = latest((record.newest, *match_times, *except_names.creation_times(decision.rule, objects)))
     return record.model_copy(update={"applied": True, "newest": newest, "ineffective": None})
 
 

@@ -141,10 +141,16 @@ class FutureGrants:
             lacking = self._lacking(future)
             if not self._listed_like(future) and not self._will_be_repeated(lacking):
                 shut_out.add(future)
-            elif any(repeats(rule, *grant_to) for rule in self.active for grant_to in lacking | self._rivals(future)):
+                continue
+            to_wait_for = lacking | self._conflicting_ownership(future)
+            if any(repeats(rule, *grant_to) for rule in self.active for grant_to in to_wait_for):
                 awaited.add(future)
-        of_others = {future for future, is_in_effect in self.owners.items() if is_in_effect}
-        futures = SchemaFutures(frozenset(repeated), frozenset(awaited), self._find_ceded(), frozenset(of_others))
+        futures = SchemaFutures(
+            repeated=frozenset(repeated),
+            awaited=frozenset(awaited),
+            given_up=self._find_given_up(),
+            of_grant_ownerships=frozenset(future for future, is_in_effect in self.owners.items() if is_in_effect),
+        )
         return futures, shut_out
 
     def _listed_like(self, future: Grant) -> Collection[GrantTo]:
@@ -165,18 +171,23 @@ class FutureGrants:
             if needs_owner or grant.privilege != OWNERSHIP
         }.difference(self._listed_like(future))
 
-    def _rivals(self, future: Grant) -> set[GrantTo]:
+    def _conflicting_ownership(self, future: Grant) -> set[GrantTo]:
         """Return the future ownership of another role that must be revoked before this one can be granted."""
         if future.privilege != OWNERSHIP:
             return set()
         return {(grantee, grant) for grantee, grant in self._listed_like(future) if grant == future}
 
     def _will_be_repeated(self, grants: Iterable[GrantTo]) -> bool:
+        """Return True if a rule repeats each grant. None does for a future grant that was made by hand."""
         rules = (*self.own, *self.active)
         return all(any(repeats(rule, *grant_to) for rule in rules) for grant_to in grants)
 
     def _must_repeat(self, future: Grant) -> bool:
-        """Return True if a future grant on a database must now be made on one of its schemas."""
+        """Return True if a future grant on a database must now be made on one of its schemas.
+
+        If the schema has future grants on the type, the database's is disabled there already. Otherwise this would be
+        the first, so another rule must need the schema, and all the other future grants of the database must follow.
+        """
         is_ownership = future.privilege == OWNERSHIP
         if is_ownership and self._has_owner(future):
             return False
@@ -201,7 +212,7 @@ class FutureGrants:
         rules = (*self.own, *self.others)
         return any(selects(rule, *grant_to) for grant_to in self._listed_like(ownership) for rule in rules)
 
-    def _find_ceded(self) -> frozenset[Grant]:
+    def _find_given_up(self) -> frozenset[Grant]:
         """Return the future ownership on schemas that the rule of another role waits for."""
         return frozenset(
             Grant(OWNERSHIP, selector.type, selector.parts, future=True)

@@ -192,7 +192,7 @@ def _recorded_parts(rule: GrantRule, selector: Selector, name: Name) -> Parts:
 
     The container has the name that it has in the rule, even if it was renamed since. The last part of an object in a
     schema is that of the pattern, so that thousands of tables share one key. A rule that leaves out a table by its
-    exact name records the full names, to tell a replaced table from a new one (`exceptions.py`).
+    exact name records the full names, to tell a replaced table from a new one (`except_names.py`).
     """
     depth = len(selector.prefix)
     parts = (*rule.prefix[:depth], *name.parts[depth:])

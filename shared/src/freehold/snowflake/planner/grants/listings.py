@@ -254,14 +254,14 @@ class SchemaFutures(NamedTuple):
     Attributes:
         repeated: The missing ones that the role has on the database, and must now get on the schema.
         awaited: The missing ones that wait for other roles to get theirs.
-        ceded: The future ownership that a rule on the database gives up, because the schema gets its own owner.
-        of_others: The future ownership that a GrantOwnership manages.
+        given_up: The future ownership that a rule on the database gives up, because the schema gets its own owner.
+        of_grant_ownerships: The future ownership that a GrantOwnership manages, and so no rule selects.
     """
 
     repeated: frozenset[Grant] = frozenset()
     awaited: frozenset[Grant] = frozenset()
-    ceded: frozenset[Grant] = frozenset()
-    of_others: frozenset[Grant] = frozenset()
+    given_up: frozenset[Grant] = frozenset()
+    of_grant_ownerships: frozenset[Grant] = frozenset()
 
 
 @dataclass(frozen=True)

@@ -28,7 +28,7 @@ from freehold.snowflake.kinds.registry import wait_for_object
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner.grants.absence import find_absent
 from freehold.snowflake.planner.grants.decision import Decision, Step
-from freehold.snowflake.planner.grants.exceptions import exact_exceptions, find_unmatched
+from freehold.snowflake.planner.grants.except_names import exact_exceptions, find_unmatched
 from freehold.snowflake.planner.grants.instances import Recorded, Trace, exact_names, is_exact
 from freehold.snowflake.planner.grants.listings import (
     Account,
@@ -100,7 +100,7 @@ class FutureGrantLimits:
         return format_names([qualified(container) for container in sorted(containers)])
 
 
-def check_awaited(decisions: Iterable[Decision]) -> Blocked | None:
+def check_awaited_futures(decisions: Iterable[Decision]) -> Blocked | None:
     """Report the future grants on schemas that wait for the rules on their database. Those may be another tenant's."""
     schemas = {qualified(future.parts) for decision in decisions for future in decision.awaited_futures}
     if not schemas:

@@ -45,7 +45,7 @@ class GrantRule:
         adopts: The spec asks for adoption. All existing grants become the rule's own, even on a swapped source.
         fails_if_exists: The spec forbids adoption.
         may_adopt: The ProviderConfig allows adoption to the namespace. It is looked up only for existing grants.
-        owned: The objects of existing grants that the namespace owns. They are looked up only without `may_adopt`.
+        owned_objects: The objects of existing grants that the namespace owns. Looked up only without `may_adopt`.
         restores: A grant that was revoked outside Freehold is made again.
         keeps_lockouts: A membership that was revoked outside Freehold is not granted again, even with `restores`.
         corrects: Other changes outside Freehold are reverted.
@@ -67,7 +67,7 @@ class GrantRule:
     adopts: bool = False
     fails_if_exists: bool = False
     may_adopt: bool = False
-    owned: frozenset[tuple[str, Name]] = frozenset()
+    owned_objects: frozenset[tuple[str, Name]] = frozenset()
     restores: bool = True
     keeps_lockouts: bool = False
     corrects: bool = True

@@ -32,7 +32,8 @@ class Selection:
         grants: Each grant with the selector that matches it.
         departed: Those on matches that have left the pattern, and the future ownership of a schema with a new owner.
         unlisted: Those that the rule may have sent, and that SHOW GRANTS does not list.
-        has_ended: The `until` of the rule has passed, so it wants none of its grants.
+        has_ended: The `until` of the rule has passed, so it wants none of its grants. After an edit to a time in the
+            past, it still selects its membership, until it `temporary.has_expired` too.
     """
 
     rule: GrantRule
@@ -71,13 +72,14 @@ def _add_listed_grants(selection: Selection, account: Account) -> None:
         departed = listed.selected_by(trace.departed, inventory)
         for grant, selector in (departed | matching).items():
             is_repeated_ownership = selector.with_schemas and len(grant.parts) > 1
-            is_selected = (
-                grant not in account.futures.of_others if is_repeated_ownership else limits.allow(selector, grant)
-            )
+            if is_repeated_ownership:
+                is_selected = grant not in account.futures.of_grant_ownerships
+            else:
+                is_selected = limits.allow(selector, grant)
             if not is_selected:
                 continue
             selection.grants[grantee, grant] = selector
-            if grant not in matching or (is_repeated_ownership and grant in account.futures.ceded):
+            if grant not in matching or (is_repeated_ownership and grant in account.futures.given_up):
                 selection.departed.add((grantee, grant))
 
 

@@ -3,6 +3,8 @@
 A *rule* is one piece of declared access. One that declares a *membership* grants one role to one member. Its *record*,
 in its claim, has a *proof* once the rule owns its grants. The record also has the time until which the rule may have
 given access. That differs from the `until` of the spec only while an edit is not in effect yet.
+
+`grants/expiration.py` parses and compares the times themselves, also for the kinds and the CLI.
 """
 
 from __future__ import annotations

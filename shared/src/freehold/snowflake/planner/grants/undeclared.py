@@ -130,12 +130,12 @@ class Undeclared:
         for step in self.steps:
             # REVOKE needs the class of an instance, and this type means that the class was not found.
             has_class = step.grant.type != INSTANCE
-            is_spelled = step.grant.provided_role or is_valid_privilege(step.grant.privilege)
-            if self.is_asked_for(step, spec) and has_class and is_spelled:
+            has_valid_privilege = step.grant.provided_role or is_valid_privilege(step.grant.privilege)
+            if self.has_revoke_policy(step, spec) and has_class and has_valid_privilege:
                 revocable.add(step)
         return revocable
 
-    def is_asked_for(self, step: Step, spec: RoleSpec) -> bool:
+    def has_revoke_policy(self, step: Step, spec: RoleSpec) -> bool:
         """Return True if the role's `spec.undeclared` has Revoke for the privilege or the member of a step."""
         is_privilege = step.grantee == self.role
         policy = spec.undeclared_privileges if is_privilege else spec.undeclared_members
@@ -190,7 +190,7 @@ def without_clones(
     for step in found.steps:
         containers = (step.grant.parts[:depth] for depth in (2, 1))
         clone = next((name for name in containers if name in clones and step.grant.is_cloned_with(name)), None)
-        if clone is None or (found.is_asked_for(step, spec) and _was_made_later(step, listed, clones[clone])):
+        if clone is None or (found.has_revoke_policy(step, spec) and _was_made_later(step, listed, clones[clone])):
             steps.add(step)
         else:
             in_clones[clone] += 1

@@ -22,7 +22,7 @@ from freehold.snowflake.planner.grants.listings import Account, Objects, TypedNa
 from freehold.snowflake.planner.grants.rule import GrantRule
 
 
-class ExactException(NamedTuple):
+class ExceptName(NamedTuple):
     """An item of `except` as the spec has it, and the type and the name of the object or container that it names."""
 
     written: Parts
@@ -30,7 +30,7 @@ class ExactException(NamedTuple):
     parts: Parts
 
 
-def exact_exceptions(rule: GrantRule) -> Iterator[ExactException]:
+def exact_exceptions(rule: GrantRule) -> Iterator[ExceptName]:
     """Yield the exceptions of a rule that name one object, or everything in one database or schema."""
     # The first selector is the one that the spec has. The others are implied by it.
     for selector in rule.selectors[:1]:
@@ -38,15 +38,15 @@ def exact_exceptions(rule: GrantRule) -> Iterator[ExactException]:
             parts = exact_prefix(written)
             if is_plain(written) and len(parts) > len(selector.prefix):
                 object_type = selector.type if parts == written else CONTAINER_TYPES[len(parts)]
-                yield ExactException(written, object_type, parts)
+                yield ExceptName(written, object_type, parts)
 
 
-def find_unmatched(rule: GrantRule, objects: Objects) -> list[ExactException]:
+def find_unmatched(rule: GrantRule, objects: Objects) -> list[ExceptName]:
     """Return the exact exceptions of a rule whose objects are not listed."""
     return [exception for exception in exact_exceptions(rule) if not _is_listed(exception, objects)]
 
 
-def _is_listed(exception: ExactException, objects: Objects) -> bool:
+def _is_listed(exception: ExceptName, objects: Objects) -> bool:
     """Return True also for an object that patterns skip, such as a shared database, and for any overload."""
     if Name(exception.parts) in objects.listing_of(exception.type, exception.parts):
         return True
@@ -54,7 +54,10 @@ def _is_listed(exception: ExactException, objects: Objects) -> bool:
 
 
 def creation_times(rule: GrantRule, objects: Objects) -> Iterator[datetime | None]:
-    """Yield the creation times of the objects that a rule leaves out by their exact names."""
+    """Yield the creation times of the objects that a rule leaves out by their exact names.
+
+    They count for `GrantRecord.newest`, so that such an object is never taken for a rebuilt match after a rename.
+    """
     for exception in exact_exceptions(rule):
         yield objects.created_on(exception.type, Name(exception.parts))
 

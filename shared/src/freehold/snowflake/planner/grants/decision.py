@@ -15,53 +15,61 @@ selects nothing there that is older than the clone, such as the source after a s
 `allPrivileges` has a rule for each known privilege, and one for ALL PRIVILEGES. That one grants nothing, and selects
 every listed privilege that this release does not know, except OWNERSHIP.
 
-A rule **keeps** (`kept_by`) what it selects if it has a proof, is permitted and is declared. Against the removal of
-another namespace's rule, it must also not be paused, its role must be able to make the grant, and its spec must
-have the current names.
+A rule **keeps** (`kept_by`) what it selects if it has a proof, is permitted and declared, and its `until` has not
+passed. Against the removal of another namespace's rule, it must also not be paused, its role must be able to make the
+grant, and its spec must have the current names.
 
 **A privilege is granted** (`_decide_grants`) if an applied rule selects it by name and the grantee lacks it. A future
 or inherited grant is not made on a database with a schema in which the rule is refused. A pattern makes no future grant
 on a type that the account's edition lacks.
 
-**An exact exception that matches nothing** (`except_names.py`) may have been renamed. Until it matches, the rule grants
-nothing on or in the names of that level that it has not reached yet, and gives up no match that has left its pattern.
+**An exact name in `except` that matches nothing** (`except_names.py`) may have been renamed. Until it matches, the rule
+grants nothing on or in a new name with as many parts, and gives up no match that has left its pattern.
 
 **A missing member** (`absence.py`) of a RoleAccess is no failure. It gets the role once it exists.
 
 **An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
-the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Any other existing grant is a
-*conflict*, and the whole rule is not applied. A grant needs no adoption if it came with a clone of the namespace, or if
-a rule with a proof selects it. An adoption with the namespace's own ProviderConfig does not count for a shared one.
+the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Owning the grantee is not
+enough. Any other existing grant is a *conflict*, and the whole rule is not applied. A grant needs no adoption if it
+came with a clone of the namespace, or if a rule with a proof selects it. An adoption with the namespace's own
+ProviderConfig does not count for a shared one.
 
 **A future grant on a schema** (`futures.py`) disables those on its database there, for all roles. So it waits until
-each RoleAccess with future grants on the database has repeated them on the schema. If one of them would not be
-repeated, a pattern makes none. A repeated ownership is given up if another role is declared as the schema's owner.
+each RoleAccess with future grants on the database has *repeated* them on the schema. If one of them would not be
+repeated, a pattern makes none, but a future rule makes its own. A repeated grant stays while its rule does. Future
+ownership is repeated first, and never in a schema with managed access or another future owner. An adopted one is not
+extended to a schema that already overrides it.
 
 **A lock-out is kept** (`lockouts.py`). A *membership* is the grant of a role of any type. If it was observed and is
 missing while its role and member are the same objects, it is only reported, unless the resource has `driftPolicy:
 correct` or `missingPolicy: Recreate`. A rule takes this observation over from any other rule for the same membership.
-Only two things end it: the removal of all these rules, and Freehold's own REVOKE. A privilege on an object is no
-membership, and is granted again.
+Only three things end it: the removal of all these rules, Freehold's own REVOKE, and the `until` of the rule. A
+privilege on an object is no membership, and is granted again.
 
 **A membership expires** (`temporary.py`) at the `until` of its rule. The rule then selects nothing, and starts as a new
 one if it is extended. A membership lasts as long as the longest rule that keeps it: a rule lengthens it by a GRANT,
 and shortens it (`_add_shortenings`) to no less than the other rules need. An earlier end that was set by hand is a
 lock-out, and a later one is drift. With `adoptionPolicy: adopt`, a new permanent rule keeps an existing end as a
-lock-out too.
+lock-out too. A membership that is missing in its last 30 seconds has expired by Snowflake's clock. If Snowflake refuses
+UNTIL, no permanent GRANT is sent instead.
 
 **A privilege is revoked** (`_add_revokes`) if a rule with a proof gives it up, and no rule keeps it. A rule gives up:
 
 - all that it selects, once it is removed from its spec or its resource is deleted,
 - its membership, once its `until` is changed to a time in the past,
 - the grants on a match that has left its pattern,
+- a repeated future ownership, once another role is declared as the future owner in that schema,
 - the grants that reach an object or grantee whose owner has withdrawn its consent,
 - the grant option, once its spec no longer has it.
 
 The REVOKE waits while a rule of the same namespace that also selects the grant is not applied yet. It is never sent for
-a grant that Snowflake makes itself, or for the role with which a protected ProviderConfig logs in.
+a grant that Snowflake makes itself, or for the role with which a protected ProviderConfig logs in. Nor is that role
+shortened.
 
 Grants that no rule selects are left to their role, which revokes them only under `undeclared: Revoke`
-(`undeclared.py`). Those inside a managed clone are only counted.
+(`undeclared.py`). The copies inside a managed clone are only counted.
+
+A GrantOwnership has no rules. The controller's `managed/grants/ownership.py` says when it transfers an object.
 """
 
 from __future__ import annotations

@@ -8,13 +8,13 @@ from dataclasses import asdict
 import typer
 
 from freehold.base.identifiers import display_name
-from freehold.base.text import format_names, micro_time, pluralize, truncate_middle
+from freehold.base.text import format_names, format_time, micro_time, pluralize, truncate_middle
 from freehold.snowflake.sql import query_tag
 from freehold.snowflake.sql.masking import mask_secrets
 from freehold_cli import console
 from freehold_cli.history.changes import Query
 from freehold_cli.history.queries import Period
-from freehold_cli.history.reader import History, format_time
+from freehold_cli.history.reader import History
 
 _MAX_STATEMENT_BYTES = 600
 

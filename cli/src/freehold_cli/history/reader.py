@@ -15,7 +15,7 @@ from typing import cast
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed, quote
-from freehold.base.text import format_names
+from freehold.base.text import format_names, format_time
 from freehold.snowflake.client.errors import (
     NOT_VISIBLE_NUMBERS,
     STATEMENT_TIMED_OUT,
@@ -103,11 +103,6 @@ async def read_history(
     shown = {each.id for each in found.queries}
     unresolved = [each for each in changes.unresolved(subject, rows) if each.id not in shown]
     return History(subject.name, search.period, found, gaps, unresolved, changes.similar_names(subject, rows))
-
-
-def format_time(moment: datetime) -> str:
-    """Format a time in UTC as RFC 3339, which --since and --until accept."""
-    return moment.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 class _Search:

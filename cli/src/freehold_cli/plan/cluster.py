@@ -11,6 +11,7 @@ from pydantic import ValidationError
 
 from freehold.api.resource import ResourceType
 from freehold.base.concurrency import run_concurrently
+from freehold.base.text import format_time
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import Forbidden, NotFound, NotServed
 from freehold.kube.getter import live_getter
@@ -121,7 +122,7 @@ class PlanApi(ScratchApi):
         if not resource.finalizers:
             self.remove(path_of(resource.key), resource.name, resource.namespace)
         elif not resource.deleting:
-            now = self.server_time.strftime("%Y-%m-%dT%H:%M:%SZ")
+            now = format_time(self.server_time)
             metadata = {**resource.metadata, "deletionTimestamp": now, "generation": resource.generation + 1}
             self.store(resource, metadata=metadata)
 

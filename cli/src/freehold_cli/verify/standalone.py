@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from freehold.api.annotations import RECONCILE_NOW
+from freehold.base.text import format_time
 from freehold.claims.model import CLAIM
 from freehold.kube.events import EventRecorder
 from freehold.kube.memory import MemoryApi
@@ -118,7 +119,7 @@ class StandaloneController:
     def delete(self, key: Key) -> None:
         """Delete a resource as `kubectl delete` does."""
         if (old := self.get(key)) and old.finalizers:
-            self._update(key, old.spec, deletionTimestamp=self._api.server_time.strftime("%Y-%m-%dT%H:%M:%SZ"))
+            self._update(key, old.spec, deletionTimestamp=format_time(self._api.server_time))
         else:
             self.forget(key)
 

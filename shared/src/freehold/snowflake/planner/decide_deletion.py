@@ -23,7 +23,7 @@ from freehold.api.blocked import Blocked
 from freehold.api.messages import Remedy, field_error, join_remedies
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import quote
-from freehold.base.text import format_names, pluralize
+from freehold.base.text import format_names, format_time, pluralize
 from freehold.claims.model import ClaimSpec
 from freehold.kube.objects import Object
 from freehold.snowflake.model.capabilities import CurrentLogin, DropBlocker
@@ -431,7 +431,7 @@ def check_grace_period(subject: ReconcileInput, end: datetime, now: datetime) ->
     if now >= end:
         return None
     message = (
-        f"Waiting until {end:%Y-%m-%dT%H:%M:%SZ} in case another resource takes over {subject}. See the "
+        f"Waiting until {format_time(end)} in case another resource takes over {subject}. See the "
         "ProviderConfig's deletion.gracePeriod."
     )
     return Blocked.waiting(Reason.GRACE_PERIOD, message, retry_after=end - now)

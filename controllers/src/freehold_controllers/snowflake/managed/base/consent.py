@@ -23,6 +23,7 @@ from freehold.admission.owners import OwnerLookup, action_of
 from freehold.api.annotations import abandons_dependents, is_abandoned
 from freehold.api.blocked import Blocked
 from freehold.api.reasons import Reason
+from freehold.base.text import format_time
 from freehold.claims.model import CLAIM, ClaimSpec, OwnerConsent
 from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import Forbidden
@@ -107,7 +108,7 @@ def _grace_period_waits(refusals: Sequence[_Refused], now: datetime) -> dict[str
         future_ends = [end for end in refused.deadlines.values() if end > now]
         if future_ends:
             next_end = min(future_ends)
-            message = f"The grace period ends at {next_end:%Y-%m-%dT%H:%M:%SZ}."
+            message = f"The grace period ends at {format_time(next_end)}."
             waits[refused.handle.claim.name] = Blocked.waiting(Reason.GRACE_PERIOD, message, retry_after=next_end - now)
     return waits
 

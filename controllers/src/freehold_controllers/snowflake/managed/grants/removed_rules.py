@@ -17,7 +17,7 @@ from freehold.admission.owners import action_of
 from freehold.api.blocked import Blocked
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import quote
-from freehold.base.text import pluralize
+from freehold.base.text import format_time, pluralize
 from freehold.claims.model import GrantRecord
 from freehold.snowflake.planner.grants import reports
 from freehold.snowflake.planner.grants.absence import absent_securables
@@ -115,7 +115,7 @@ class RuleRemoval:
         if not deleted or not self.decision.awaited:
             return blocked
         end = deleted + MAX_WAIT
-        message = f"{blocked.message} The wait ends at {end:%Y-%m-%dT%H:%M:%SZ}, and they are revoked then."
+        message = f"{blocked.message} The wait ends at {format_time(end)}, and they are revoked then."
         return replace(blocked, message=message, retry_after=min(end - self.rule_set.deps.now, _WAIT_RETRY_INTERVAL))
 
     async def _check_visible(self) -> Blocked | None:

@@ -25,6 +25,7 @@ from freehold.api.blocked import Blocked
 from freehold.api.common import WaitingFor
 from freehold.api.reasons import Reason
 from freehold.base.identity import Binding, Identity, is_entry
+from freehold.base.text import format_time
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.entries import parse_entry
 from freehold.snowflake.grants.grant import role_part
@@ -213,7 +214,7 @@ def blocked_by_predecessor(predecessor: Key, end: datetime, now: datetime) -> Bl
     """Return the wait for another deletion. Both times are on the API server's clock."""
     message = (
         f"Waiting until {predecessor} is deleted, because it depends on this resource. The wait ends at "
-        f"{end:%Y-%m-%dT%H:%M:%SZ} at the latest."
+        f"{format_time(end)} at the latest."
     )
     return Blocked.waiting(
         Reason.DELETING,

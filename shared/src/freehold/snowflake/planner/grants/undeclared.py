@@ -27,7 +27,7 @@ from freehold.api.blocked import Blocked
 from freehold.api.reasons import Reason
 from freehold.base.identifiers import printed_forms
 from freehold.base.identity import Name, digest
-from freehold.base.text import format_names, pluralize
+from freehold.base.text import format_names, format_time, pluralize
 from freehold.claims.model import Claim, ClonePeriod, ObjectRecord
 from freehold.snowflake.grants.entries import Parts
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, Grant, Grantee
@@ -307,7 +307,7 @@ def format_note(found: Undeclared, may_name: MayName, next_time: datetime | None
         return f"{_describe(found, may_name)}. None is revoked."
     remedy = "Declare them, revoke them, or change spec.undeclared."
     if next_time:
-        remedy = f"Declare them, or they are revoked from {next_time:%Y-%m-%dT%H:%M:%SZ}."
+        remedy = f"Declare them, or they are revoked from {format_time(next_time)}."
     has_privileges = any(step.grantee == found.role for step in found.steps)
     if has_privileges and not may_adopt:
         remedy += " To declare one on a role or object that this namespace does not own, it needs the operation Adopt."

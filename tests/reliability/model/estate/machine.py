@@ -98,7 +98,7 @@ lockout_settings = st.sampled_from(
     (("corrects", True), ("disabled", True), ("corrects", True), ("disabled", False), ("disabled", None))
 )
 hours_left = st.sampled_from((12, None, 36, 12, None, -12))
-"""The hours until a membership ends, or None if it is permanent. A run never comes close to such an end."""
+"""The hours until a membership ends, or None if it is permanent. Time passes in days, so no step is near an end."""
 member_lists = st.lists(
     st.tuples(st.sampled_from(MEMBERSHIPS), hours_left), min_size=1, max_size=2, unique_by=lambda each: each[0]
 )

@@ -296,6 +296,11 @@ class ClaimIndex:
         """The grant rules that wait to make a future grant on a schema."""
         return self._awaiting.values()
 
+    def holder_of(self, identity: Identity) -> Key | None:
+        """Return the resource that manages an object, or None if it has no claim or a Released one."""
+        claimed = self._by_container.get(_container_key(identity), {}).get(identity.hash)
+        return claimed.holder if claimed else None
+
     def held_by(self, holder: Holder) -> frozenset[str]:
         """Return the names of the claims that a resource holds, except Released ones, pointers and reservations."""
         return frozenset(self._by_holder.get(holder.key, ()))

@@ -1,4 +1,4 @@
-"""The grants and attachments that a change to another resource's claim wakes, so that they need not wait for a resync.
+"""The resources that a change to another resource's claim wakes, so that they need not wait for a resync.
 
 A *claim* records which resource, its *holder*, manages an object or a *binding*, which is a grant or an attachment.
 Each controller watches all claims. So a Table of the schema controller wakes a RoleAccess of the account controller.
@@ -6,12 +6,13 @@ Each controller watches all claims. So a Table of the schema controller wakes a 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
 from freehold.base.identity import Binding, Identity, namespace_class_of
 from freehold.claims.model import BulkBinding, ClaimSpec
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.entries import Selector
 from freehold.snowflake.grants.grant import CONTAINER_TYPES
@@ -20,6 +21,7 @@ from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold_controllers.common.claim_index import ClaimIndex
 from freehold_controllers.common.dependencies import holder_key
+from freehold_controllers.common.status import UNDECLARED_GRANTS
 
 
 def find_woken(index: ClaimIndex, before: Object | None, after: Object | None) -> set[Key]:
@@ -39,6 +41,25 @@ def find_woken(index: ClaimIndex, before: Object | None, after: Object | None) -
     else:
         woken = set(_woken_by_future_grants(index, identity, before, after))
     return woken - {holder_key(after)}
+
+
+def find_woken_roles(
+    index: ClaimIndex, before: Object | None, after: Object | None, get_cached: Callable[[Key], Object | None]
+) -> Iterator[Key]:
+    """Yield the roles that report undeclared grants, and that a rule names which has just been applied.
+
+    A user who declares a grant on the advice of that report must not see the same report until the next resync.
+    """
+    if before is None or after is None or after.name not in index:
+        return
+    if "proof" in _record(before, "grant") or "proof" not in _record(after, "grant"):
+        return
+    (rule,) = index.identities([after.name])
+    for named in rule.named_objects:
+        holder = index.holder_of(named)
+        resource = get_cached(holder) if holder else None
+        if resource and get_conditions(resource, UNDECLARED_GRANTS):
+            yield resource.key
 
 
 def find_naming(index: ClaimIndex, identity: Identity) -> set[Key]:

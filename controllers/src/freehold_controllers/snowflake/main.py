@@ -72,7 +72,7 @@ from freehold_controllers.runtime.manager import (
 from freehold_controllers.runtime.settings import ControllerOptions, ManagerSettings
 from freehold_controllers.runtime.watches import ReconcileRequest, Watch, no_group
 from freehold_controllers.runtime.worker import Forget, KeyHooks, Reconcile, ReconcileOutcome
-from freehold_controllers.snowflake.affected_rules import find_woken
+from freehold_controllers.snowflake.affected_rules import find_woken, find_woken_roles
 from freehold_controllers.snowflake.custom.base import CustomReconciler
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
 from freehold_controllers.snowflake.custom.provider_config import ProviderConfigReconciler
@@ -406,12 +406,17 @@ def _build_watches(
 ) -> list[Watch]:
     """Return the watches for everything that can affect the domains' resources. Secrets are watched on demand."""
 
+    def get_cached(key: Key) -> Object | None:
+        cache = caches().get(key.kind)
+        return cache.store.get((key.namespace, key.name)) if cache else None
+
     def on_claim_change(before: Object | None, after: Object | None) -> Iterable[ReconcileRequest]:
         claim_index.on_change(before, after)
         if before is not None and (after is None or after.uid != before.uid):
             in_flight.forget(before.uid)
         movers = claim_index.holders_to_move(after) if after else ()
-        woken = find_woken(claim_index, before, after).union(movers)
+        roles = find_woken_roles(claim_index, before, after, get_cached)
+        woken = find_woken(claim_index, before, after).union(movers, roles)
         ours = ((key, Priority.RETRY) for key in woken if KINDS[key.kind].domain in domains)
         return (*tracker.keys_to_enqueue(before, after), *ours)
 

@@ -180,7 +180,10 @@ class Reconciled:
         # The Event of a transfer would repeat those messages.
         shown_reasons = (Reason.RELEASED,) if self.transferred else _OUTCOME_EVENTS
         messages += (_format_event(event) for event in self.events if event.reason in shown_reasons)
-        if self.recorded.statements and self._has_event(Reason.ADOPTED):
+        if KINDS[self.resource.kind].is_grant_rule:
+            # No statement shows the adopted grants, but a later removal revokes them.
+            messages += (_format_event(event) for event in self.events if event.reason == Reason.ADOPTED)
+        elif self.recorded.statements and self._has_event(Reason.ADOPTED):
             messages.insert(0, TAKES_OVER)
         return "; ".join(messages)
 
@@ -202,9 +205,6 @@ class Reconciled:
         """Yield the warnings that a user would find in the Events and the status of the resource after the apply."""
         yield from self.recorded.notes
         yield from (_format_event(event) for event in self.events if event.reason in _NOTE_EVENTS)
-        if KINDS[self.resource.kind].is_grant_rule:
-            # No statement shows these grants, but a later removal revokes them.
-            yield from (_format_event(event) for event in self.events if event.reason == Reason.ADOPTED)
         writer = self.outcome.writer
         if not writer or self.resource.deleting:
             return

@@ -823,9 +823,9 @@ async def test_plan_names_adoption_and_shut_out_schemas(rig: AccessRig) -> None:
     rig.sql("GRANT USAGE, MONITOR ON DATABASE D TO ROLE READER")
     key, spec = Key("RoleAccess", "n", "reader"), {"roleName": "READER", **READS_S, **ADOPT}
     (entry,) = await rig.plan({key: spec})
-    assert (entry.action, entry.reason) == (PlanAction.ALTER, "takes over what already exists")
-    assert "adopted 1 existing grant" in entry.notes[0]
-    assert 'no future grant is made in "D"."S"' in entry.notes[1]
+    assert entry.action == PlanAction.ALTER
+    assert "adopted 1 existing grant" in entry.reason
+    assert 'no future grant is made in "D"."S"' in entry.notes[0]
 
 
 async def test_plan_names_patterns_and_exceptions_that_match_nothing(rig: AccessRig) -> None:

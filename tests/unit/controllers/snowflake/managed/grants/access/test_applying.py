@@ -46,7 +46,7 @@ async def test_plan_and_one_event_count_the_existing_grants_that_no_rule_has(rig
     assert sorted(await rig.settle([key])) == sorted(entry.statements)
     (note,) = [note for reason, note in rig.events if reason == "Adopted"]
     assert note.startswith("adopted 3 existing grants")
-    assert f"expected result: {note}" in entry.notes
+    assert (entry.reason, entry.notes) == (f"expected result: {note}", ())
     await rig.remove(key)
     assert (rig.grants(), rig.grants("USER BOB")) == ({"SELECT D.S.A"}, set())
 

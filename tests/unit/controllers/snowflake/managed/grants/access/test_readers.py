@@ -9,10 +9,12 @@ from typing import Any
 
 import pytest
 
+from freehold.kube.conditions import get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_controllers.common.claim_index import ClaimIndex
-from freehold_controllers.snowflake.affected_rules import find_woken
+from freehold_controllers.common.status import UNDECLARED_GRANTS
+from freehold_controllers.snowflake.affected_rules import find_woken, find_woken_roles
 from tests.harness.fakes.estate import crashed_estates
 from tests.harness.fakes.reconciler import DEFINITIONS
 from tests.harness.permissions import ALLOW_EVERYTHING
@@ -51,7 +53,9 @@ class WatchedRig(AccessRig):
         if after:
             self._seen[after.name] = Object(deepcopy(after.raw))
         self._watched.on_change(before, after)
-        self._queue.update(dict.fromkeys(sorted(find_woken(self._watched, before, after))))
+        roles = find_woken_roles(self._watched, before, after, lambda key: Object(self.stored(key)))
+        woken = find_woken(self._watched, before, after).union(roles)
+        self._queue.update(dict.fromkeys(sorted(woken)))
 
     async def follow(self, *keys: Key) -> list[str]:
         """Reconcile resources and all that they wake, and return the write statements."""
@@ -153,6 +157,30 @@ async def test_resync_does_not_skip_a_rule_that_another_waits_for(rig: WatchedRi
         assert await controller.resync() == set()
         await controller.reconcile(rig.declare("BI"))
         assert rig.key("eng") in await controller.resync()
+
+
+@pytest.mark.parametrize(
+    ("by_hand", "declared"),
+    [
+        ("GRANT SELECT ON TABLE D.S.A TO ROLE NEW", {"roleName": "NEW", **SPECS["BI"]}),
+        ("GRANT ROLE NEW TO ROLE BI", {"roleName": "NEW", "members": {"roles": ["BI"]}}),
+        ("GRANT ROLE NEW TO ROLE BI", {"roleName": "BI", "memberOf": ["NEW"]}),
+    ],
+)
+async def test_role_stops_reporting_a_grant_as_soon_as_it_is_declared(
+    rig: WatchedRig, by_hand: str, declared: dict[str, Any]
+) -> None:
+    role = rig.apply("AccountRole", "new", {"name": "NEW"})
+    await rig.follow(role)
+    rig.sql(by_hand)
+    await rig.follow(role)
+    assert get_conditions(Object(rig.stored(role)), UNDECLARED_GRANTS)
+
+    await rig.follow(rig.access(declared, "declared"))
+    assert not get_conditions(Object(rig.stored(role)), UNDECLARED_GRANTS)
+
+    await rig.follow(rig.access({"roleName": "NEW", "databases": [{"name": "D", "level": "Write"}]}, "later"))
+    assert role not in rig.reconciled
 
 
 async def test_one_resource_reads_the_database_and_writes_a_schema(rig: WatchedRig) -> None:

@@ -887,6 +887,7 @@ def _decide_missing(subject: ReconcileInput, observed: Absence) -> Create | Bloc
         )
     if subject.kind.show.history:
         remedy = f"To restore it, try UNDROP {subject.target.altered_type} {subject.target.name}. {remedy}"
+    remedy = f"If that is intended, delete this resource. {remedy}"
     message = f"{subject} no longer exists in Snowflake."
     return Blocked(Reason.EXTERNAL_OBJECT_MISSING, message, remedy=remedy, condition="DriftDetected")
 

@@ -884,6 +884,9 @@ def _record_with_creation_times(decision: Decision, account: Account) -> GrantRe
     if not rule.declared:
         # The removal reports these after its last REVOKE, because they may only be hidden from the role.
         recorded.update(missing for missing in selection.trace.missing if instances.is_exact(rule, missing))
+    if decision.absent == absent_grantee(rule):
+        # The name of a dropped user is removed from the spec later. Only the time then shows that it was not renamed.
+        recorded.update(missing for missing in selection.trace.missing if instances.is_grantee(rule, missing))
     future_grant_times = (
         _row_of((grantee, grant), account).created_on for grantee, grant in selection.grants if grant.future
     )

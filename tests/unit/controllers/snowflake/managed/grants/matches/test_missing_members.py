@@ -44,6 +44,16 @@ async def test_missing_member_can_be_removed(rig: AccessEstate, spelling: Spelli
     assert (rig.errors, rig.notice(KEY, "MemberNotFound"), len(rig.claims)) == ({}, "", 1)
 
 
+@every_member
+async def test_removal_of_a_dropped_member_asks_for_no_check(rig: AccessEstate, spelling: Spelling) -> None:
+    key = await rig.declare(spelling)
+    rig.run(f"DROP {spelling.grantee}")
+    await rig.reconcile(key)
+    await rig.reconcile(key)
+    await rig.settle([rig.edit(key, members={})])
+    assert dict(rig.events)["Released"].endswith("was removed, and needed no REVOKE")
+
+
 @pytest.mark.parametrize("sees_all", [True, False])
 async def test_members_that_are_created_later_get_the_role(rig: AccessEstate, sees_all: bool) -> None:
     if not sees_all:

@@ -90,8 +90,9 @@ class LockoutInvariant:
     def _check_end(self, resource: Object, access: Access, snapshot: Snapshot) -> None:
         """Assert that a membership ends at the latest `until` of the resources (invariant 5)."""
         end = snapshot.end_of(access)
-        is_shortened = access in self.timed_by_others and has_condition(resource, "DriftDetected")
-        assert end >= until_of(resource) or is_shortened, f"{resource.key} is Ready, but {access} ends at {end}"
+        # Others have shortened it, or have revoked it and only a resource with an earlier end has corrected that.
+        is_lockout = access in self.ended and has_condition(resource, "DriftDetected")
+        assert end >= until_of(resource) or is_lockout, f"{resource.key} is Ready, but {access} ends at {end}"
         resources = self._resources
         if all(map(is_ready, resources)):
             latest = max(map(until_of, resources))

@@ -118,6 +118,8 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
     unknowns += find_changed_meanings(entries, request.declared_before or request.declared)
 
     access, access_unknowns = await plan_access(snowflake, run, entries, request.progress)
+    if not any(change.risk is Risk.GAINS_ACCESS for change in access):
+        access_unknowns += await planner.find_later_access(planned)
     access += await retained.find(entries)
     for resource in deleted:
         if resource.kind not in KINDS:

@@ -131,3 +131,28 @@ async def test_expired_membership_is_no_way_around_the_conflict(account: SharedA
     assert await account.reconcile(account.put(key, {**spec, "until": until} if until else spec)) == []
     assert await account.reconcile(account.delete(key)) == []
     assert [row["role"] for row in account.sql("SHOW GRANTS TO USER JO")] == ["SALES_READER"]
+
+
+async def test_rule_whose_role_cannot_repeat_a_future_grant_delays_no_other_namespace(account: SharedAccount) -> None:
+    await account.create(finance("Database"), {"name": "D", **access("grantOn")})
+    level = {"level": "Read", "types": ["TABLE"]}
+    reader = {"roleName": "SALES_READER", "schemas": [{"name": "D.*", **level}]}
+    key = await account.create(sales("RoleAccess"), reader)
+    account.put_provider("sales", "weak", role="SALES_READER")
+    await account.create(key, {**reader, "providerRef": {"name": "weak"}})
+    other = {"roleName": "SALES_WRITER", "schemas": [{"name": "D.PUBLIC", **level}]}
+    assert account.notice(await account.create(finance("RoleAccess"), other), "GrantedAtResync")
+    assert account.sql("SHOW FUTURE GRANTS IN SCHEMA D.PUBLIC") == []
+
+
+async def test_ownership_of_all_skips_a_table_that_another_namespace_has_retained(account: SharedAccount) -> None:
+    account.allow(allowedObjects=sales_objects(DATABASE=["D"]), allowedOperations=["TransferOwnership", "Adopt"])
+    consent = {"access": [{"namespaces": ["finance"], "verbs": ["createIn"]}]}
+    await account.create(sales("Database"), {"name": "D", **consent})
+    retained = {**TABLE, "databaseName": "D", "schemaName": "PUBLIC", "name": "THEIRS", "deletionPolicy": "Orphan"}
+    await account.reconcile(account.delete(await account.create(finance("Table"), retained)))
+    account.sql("CREATE TABLE D.PUBLIC.T (ID NUMBER)", role="R")
+    tables = {"objectTypePlural": "TABLES", "inSchema": "D.PUBLIC"}
+    await account.create(sales("GrantOwnership"), {"all": tables, "accountRole": "SALES_WRITER"})
+    owners = {row["name"]: row["owner"] for row in account.sql("SHOW TABLES IN SCHEMA D.PUBLIC")}
+    assert owners == {"T": "SALES_WRITER", "THEIRS": "R"}

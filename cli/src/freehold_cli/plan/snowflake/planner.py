@@ -6,17 +6,19 @@ the change (`--base`). A role with `undeclared: Revoke` revokes the grants that 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from functools import partial
 
 from freehold.base.concurrency import run_concurrently
+from freehold.base.text import format_names
 from freehold.kube.objects import Key, Object
+from freehold.snowflake.client.effects import Renamed
 from freehold.snowflake.kinds.registry import KINDS
 from freehold_cli.account.reader import Progress
-from freehold_cli.dry_run import assumed
+from freehold_cli.dry_run import assumed, later_access
 from freehold_cli.dry_run.reconciler import DryRun
 from freehold_cli.plan.cluster import PlanApi, changed_fields
-from freehold_cli.plan.output import PlanEntry, Unknown
+from freehold_cli.plan.output import PlanAction, PlanEntry, Risk, Unknown
 from freehold_cli.plan.request import Manifests
 from freehold_cli.plan.setup.secrets import PlanSecrets
 from freehold_cli.plan.snowflake.admission import apply_manifests
@@ -44,6 +46,7 @@ class SnowflakePlanner:
         self._scheduler = self._reconciler.scheduler
         self._checks = NameChecks(run, self._list_failed, self._state.stored)
         self._denied_manifests = dict(rejected)
+        self._earlier_access: list[later_access.DeclaredAccess] = []
 
     @property
     def unknowns(self) -> list[Unknown]:
@@ -73,6 +76,9 @@ class SnowflakePlanner:
         unchanged = {key: stored for key, stored in existing.items() if self._is_unchanged(stored, manifests)}
         await self._read_ahead.read_all(key for key in existing if key not in unchanged)
 
+        for key in existing.keys() - unchanged.keys():
+            self._earlier_access += await later_access.read_declared(state.deps, existing[key])
+
         # The apply changes the claims, so these two are read from them first.
         revoking_roles = {role for key in state.stored for role in self._find_revoking_roles(key)}
         for key, stored in state.stored.items():
@@ -95,6 +101,29 @@ class SnowflakePlanner:
             state.unknowns.append(Unknown(f"{count} other resources are affected, which you may not read"))
         builder = EntryBuilder(state, self._reconciler, self._checks, self._progress)
         return await builder.build_all(declared, deleted, denied)
+
+    async def find_later_access(self, entries: Sequence[PlanEntry]) -> list[Unknown]:
+        """Return an unknown if edited resources declare more access than before. `entries` are the result of `plan`.
+
+        The grants that a resource adopts are counted in its entry, and are no gain.
+        """
+        deps = self._state.deps
+        if self._state.adopts_all:
+            return []
+        renames = [effect for entry in entries for effect in entry.effects if isinstance(effect, Renamed)]
+        earlier = later_access.EarlierAccess(self._earlier_access, renames)
+        keys = []
+        for entry in entries:
+            if entry.action is PlanAction.DENY or entry.after in (None, entry.before):
+                continue
+            declared = await later_access.read_declared(deps, self._scheduler.resources[entry.resource])
+            wider = [access for access in declared if earlier.is_exceeded_by(access, deps.now)]
+            if entry.action is PlanAction.ADOPT:
+                wider = [access for access in wider if not later_access.has_adopted(deps, access)]
+            if wider:
+                keys.append(str(entry.resource))
+        message = "a wider pattern or a later until gives nothing now, but may give access later"
+        return [Unknown(f"{format_names(keys)}: {message}", frozenset({Risk.GAINS_ACCESS}))] if keys else []
 
     def _is_unchanged(self, stored: Object, manifests: Manifests) -> bool:
         """Return True for a resource of the real cluster whose manifest has the same spec."""

@@ -13,7 +13,7 @@ from freehold.base.concurrency import run_concurrently
 from freehold.base.identity import Binding, is_entry
 from freehold.snowflake.grants.entries import Parts, Selector
 from freehold.snowflake.grants.grant import Grant, Grantee, parse_future_row, parse_grantee, show_future_grants_in
-from freehold.snowflake.observer.grant_listings import GrantReader
+from freehold.snowflake.observer.grant_listings import GrantReader, read_grantable
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.futures import UNKNOWN_GRANTEE, FutureGrants, is_on_schema, ownership_in_schemas
 from freehold.snowflake.planner.grants.listings import Account, GrantTo, Objects
@@ -35,6 +35,9 @@ class OtherRules(Protocol):
 
     async def find_active(self, rule: GrantRule, objects: Objects) -> GrantRule | None:
         """Return a rule with its `refused`, or None if its resource cannot be relied on to make a further grant."""
+
+    async def find_role(self, rule: GrantRule) -> str | None:
+        """Return the role with which the resource of a rule acts now, or None if it has no ProviderConfig."""
 
 
 async def find_limits(
@@ -66,7 +69,7 @@ async def find_limits(
     missing = (implied - forbidden) | named
     state = await _with_listings(FutureGrants(own[0].grantee, account, declared, missing), reader.observer)
     if is_sending:
-        state = await _with_other_rules(state, own, cluster)
+        state = await _with_other_rules(state, own, cluster, reader.observer)
     futures, shut_out = state.order()
     on_databases = {grant for grant in (*missing, *listed.rows) if grant.future and not grant.parts[1:]}
     return FutureGrantLimits(
@@ -108,7 +111,9 @@ async def _with_listings(state: FutureGrants, observer: Observer) -> FutureGrant
     return replace(state, listed=listed | await _read_existing(observer, contested))
 
 
-async def _with_other_rules(state: FutureGrants, rules: Sequence[GrantRule], cluster: OtherRules) -> FutureGrants:
+async def _with_other_rules(
+    state: FutureGrants, rules: Sequence[GrantRule], cluster: OtherRules, observer: Observer
+) -> FutureGrants:
     """Add the rules of other resources in the databases that have future grants, or in which `rules` have ownership."""
     databases = {container[0] for _, container in state.listed}
     databases.update(grant.parts[0] for grant in state.missing if len(grant.parts) == 1)
@@ -120,7 +125,18 @@ async def _with_other_rules(state: FutureGrants, rules: Sequence[GrantRule], clu
         owners.update(cluster.list_future_owners(database))
     state = replace(state, others=list(others.values()), owners=owners)
     active = [await cluster.find_active(rule, state.account.objects) for rule in state.find_relevant_rules()]
-    return replace(state, active=[rule for rule in active if rule])
+    return replace(state, active=[rule for rule in active if rule and await _may_repeat(rule, cluster, observer)])
+
+
+async def _may_repeat(rule: GrantRule, cluster: OtherRules, observer: Observer) -> bool:
+    """Return False if another resource acts as another role, which provably lacks MANAGE GRANTS.
+
+    Such a role can adopt a future grant on a database. It cannot repeat it, so a wait for that would never end.
+    """
+    role = await cluster.find_role(rule)
+    if role is None or role == observer.role:
+        return True
+    return await read_grantable(observer, rule, role) is None
 
 
 async def _find_forbidden(reader: GrantReader, account: Account, futures: Collection[Grant]) -> set[Grant]:

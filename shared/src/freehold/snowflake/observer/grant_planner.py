@@ -56,9 +56,6 @@ class Cluster(OtherRules, Protocol):
     def list_cached_rules(self, grantee: Grantee, name: Name) -> list[GrantRule]:
         """Return the rules for a grantee that name an object. They come from a cache, and may be outdated."""
 
-    async def find_role(self, rule: GrantRule) -> str | None:
-        """Return the role with which the resource of a rule acts now, or None if it has no ProviderConfig."""
-
     async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
         """Return the `refused` of a rule."""
 

@@ -139,7 +139,7 @@ async def expand_identities(
     for identity in pending[:limit]:
         claim = claims[identity.hash]
         own_claim = claim if claim and claim.spec.holder.is_same(holder) else None
-        if await _is_claimed_by_another(store, _owned_object(kind, identity), None if own_claim else claim):
+        if await _is_claimed_by_another(store, holder, _owned_object(kind, identity), None if own_claim else claim):
             continue
         observer = observer_for(identity.name)
         was_owned = not takes_back and times.get(identity.hash) in owned
@@ -188,15 +188,18 @@ def _is_skipped(
     return target.parts[:2] in refused or (claim is not None and not claim.spec.get("released"))
 
 
-async def _is_claimed_by_another(store: ClaimStore, target: Identity, ownership_claim: Claim | None) -> bool:
+async def _is_claimed_by_another(
+    store: ClaimStore, holder: Holder, target: Identity, ownership_claim: Claim | None
+) -> bool:
     """Return True if another resource manages an object, or holds the claim on its ownership.
 
-    A Table could no longer alter its table after a transfer.
+    A Table could no longer alter its table after a transfer. A table that another namespace has retained is still that
+    namespace's.
     """
     if ownership_claim and await check_liveness(store, ownership_claim) is not Liveness.FREE:
         return True
     claim = await store.read(target.hash)
-    return claim is not None and not claim.spec.released
+    return claim is not None and (not claim.spec.released or claim.spec.holder.namespace != holder.namespace)
 
 
 async def _find_transfer(observer: Observer, spec: SnowflakeSpec) -> ExternalTransfer | None:

@@ -196,6 +196,13 @@ a table gets the columns of a query:
   - {sql: CREATE TABLE v AS SELECT * FROM missing, error: '002003'}
   - {sql: CREATE OR REPLACE TABLE u AS SELECT * FROM u, error: '000002', sqlstate: 0A000, text: the same table}
 
+# https://docs.snowflake.com/en/sql-reference/name-resolution
+a query with fully qualified names needs no current schema:
+  - CREATE DATABASE d
+  - CREATE TABLE t (id INT)
+  - {as: ACCOUNTADMIN, sql: CREATE TABLE d.public.u AS SELECT id FROM d.public.t}
+  - {sql: DESCRIBE TABLE d.public.u, rows: [{name: ID}]}
+
 # https://docs.snowflake.com/en/sql-reference/sql/create-table
 a table in a transient schema is transient:
   - CREATE DATABASE d

@@ -132,7 +132,8 @@ def _qualify_tables(tree: exp.Query, container: Name) -> exp.Query:
         for table in (source for source in scope.sources.values() if isinstance(source, exp.Table)):
             if not isinstance(table.this, exp.Identifier):
                 continue
-            for level, name in zip(("catalog", "db"), container, strict=True):
+            # The container is empty if the session has no current schema.
+            for level, name in zip(("catalog", "db"), container, strict=False):
                 table.set(level, table.args.get(level) or quoted_identifier(name))
             if not table.alias:
                 table.set("alias", exp.TableAlias(this=quoted_identifier(table.name)))

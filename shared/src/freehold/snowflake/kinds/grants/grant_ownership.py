@@ -295,11 +295,19 @@ def _warnings(spec: GrantOwnershipSpec) -> tuple[str, ...]:
         )
         return (message, *_privileges.future_grant_warnings(spec.future))
     object_type = type_for_plural(spec.all.object_type_plural).keyword if spec.all else spec.object_type or ""
-    message = (
-        f"after the transfer, Freehold can alter or drop the {object_type.lower()} only if Freehold's role inherits "
-        "the new owner; otherwise the resource that manages it may report NotVisible"
-    )
-    return (message, *filter(None, [_TRANSFER_WARNINGS.get(object_type)]))
+    messages = []
+    if spec.all is None:
+        # A transfer of all objects skips those that a resource manages.
+        messages.append(
+            f"after the transfer, Freehold can alter or drop the {object_type.lower()} only if Freehold's role "
+            "inherits the new owner; otherwise the resource that manages it may report NotVisible"
+        )
+    elif spec.current_grants_behavior is None:
+        messages.append(
+            f"spec.currentGrantsBehavior is not set, so the transfer fails for each {object_type.lower()} that has "
+            "grants; set it to COPY to keep them"
+        )
+    return (*messages, *filter(None, [_TRANSFER_WARNINGS.get(object_type)]))
 
 
 GRANT_OWNERSHIP = BindingKind(

@@ -550,3 +550,11 @@ def test_side_effects_of_ownership_transfer_produce_warning(object_type: str, wa
     warnings = tuple(kind.warnings(kind.spec.model_validate(spec)))
     assert warning in " ".join(warnings)
     assert len(warnings) == (2 if warning else 1)
+
+
+def test_ownership_of_all_objects_warns_only_without_current_grants_behavior() -> None:
+    kind = KINDS["GrantOwnership"]
+    spec = {"all": {"objectTypePlural": "TABLES", "inSchema": "D.S"}, "accountRole": "R"}
+    (warning,) = kind.warnings(kind.spec.model_validate(spec))
+    assert "fails for each table that has grants; set it to COPY" in warning
+    assert not tuple(kind.warnings(kind.spec.model_validate({**spec, "currentGrantsBehavior": "COPY"})))

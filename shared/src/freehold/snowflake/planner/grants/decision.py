@@ -537,12 +537,14 @@ def _repeated_ownership(selection: Selection, account: Account) -> dict[Grant, S
 def _add_missing_grant(decision: Decision, step: Step, selector: Selector, account: Account) -> None:
     """Add the GRANT for one missing grant, unless it is drift that is only reported, or it waits for other rules.
 
-    A future grant on a schema is no drift if it is missing because of those on the database.
+    A future grant on a schema is no drift if it is missing because of those on the database. Nor is the first future
+    grant of a pattern, which is skipped until Freehold's role gets MANAGE GRANTS.
     """
     grant = step.grant
     is_awaited = grant in account.futures.awaited
     was_awaited = grant.future and qualified(grant.parts) in (decision.record.awaited_schemas or ())
-    is_new = grant in account.futures.repeated or was_awaited or (is_awaited and selector.is_pattern)
+    is_first = grant.future and decision.record.future_since is None
+    is_new = grant in account.futures.repeated or was_awaited or ((is_awaited or is_first) and selector.is_pattern)
     is_drift = not is_new and _was_once_in_effect(decision.record, selector, step.created_on)
     if is_drift and not decision.rule.restores:
         decision.drifted.add(grant)

@@ -509,6 +509,22 @@ async def test_without_manage_grants_new_objects_are_granted_at_resync() -> None
     assert (rig.grants(), rig.claims) == (set(), [])
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "container"), [("D.S", "SCHEMA D.S"), ("D.*", "DATABASE D")])
+async def test_future_grants_that_manage_grants_makes_possible_are_no_drift(name: str, container: str) -> None:
+    rig = AccessRig(manages_grants=False)
+    key = await rig.synced({"schemas": [{"name": name, "level": "Read"}]})
+    assert "Without MANAGE GRANTS" in rig.notice(key, "GrantedAtResync")
+    rig.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R")
+    assert any("FUTURE TABLES" in statement for statement in await rig.reconcile(key))
+    assert rig.notice(key, "GrantedAtResync") == ""
+    assert "DriftCorrected" not in str(rig.events)
+
+    rig.sql(f"REVOKE SELECT ON FUTURE TABLES IN {container} FROM ROLE READER")  # noqa: S608  # constants
+    await rig.reconcile(key)
+    assert "DriftCorrected" in str(rig.events)
+
+
 async def test_owner_of_a_managed_access_schema_makes_future_grants_without_manage_grants() -> None:
     rig = AccessRig(manages_grants=False)
     rig.sql("ALTER SCHEMA D.S ENABLE MANAGED ACCESS", "R")

@@ -164,7 +164,7 @@ async def test_plan_shows_the_fence(old: Cluster) -> None:
     (released,) = (await old.dry_run(old.delete(old.key("s")))).events
     assert new.installation.id in released
     (entry,) = await new.plan({old.key("g"): USAGE})
-    assert (entry.action, entry.statements) == (PlanAction.DENY, ())
+    assert (entry.action, entry.statements) == (PlanAction.ADOPT, ())
 
 
 async def test_grant_of_a_resource_from_after_the_takeover_is_not_restored(old: Cluster) -> None:

@@ -9,7 +9,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client.errors import FEATURE_ABSENT_NUMBERS, SnowflakeError
 from freehold.snowflake.model.observation import Row
 
-_NEEDS_ENTERPRISE = sql.keywords("SHOW MASKING POLICIES LIKE 'FREEHOLD' IN ACCOUNT")
+_NEEDS_ENTERPRISE = sql.keywords("SHOW MASKING POLICIES IN ACCOUNT")
 
 
 async def is_standard_edition(query: Callable[[Sql], Awaitable[Sequence[Row]]]) -> bool:

@@ -117,7 +117,7 @@ async def _plan(api: PlanApi, request: PlanRequest, snowflake: SnowflakeClient, 
     unknowns += _find_unknown_deletions([run.deps.with_provider(resource) for resource in deleted], configs.assumed)
     unknowns += find_changed_meanings(entries, request.declared_before or request.declared)
 
-    access, access_unknowns = await plan_access(snowflake, run, entries, request.progress)
+    access, access_unknowns = await plan_access(snowflake, run, entries, planner.earlier_access, request.progress)
     if not any(change.risk is Risk.GAINS_ACCESS for change in access):
         access_unknowns += await planner.find_later_access(planned)
     access += await retained.find(entries)

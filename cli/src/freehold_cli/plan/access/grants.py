@@ -41,7 +41,7 @@ class ChangedGrants:
     Attributes:
         own_roles: The roles that Freehold acts as. Their ownership of the objects that it creates and drops is put
             into both states, so that a new table is not reported as a gain for Freehold's role.
-        repeated: The future grants that unchanged rules on a database repeat on its schemas. They are in both states.
+        repeated: The new future grants on schemas that were already declared for the database. They are in both states.
         changed: The grants that are made, changed or gone.
         changed_principals: The users who are created, disabled or enabled, and all principals that are dropped. They
             gain or lose all of their access at once.

@@ -7,25 +7,27 @@ resource, and has an *effect* for each change. A *listing* is the result of a SH
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
 from freehold.api.resource import SNOWFLAKE_GROUP
 from freehold.api.risks import AtRisk
-from freehold.kube.objects import Object
+from freehold.kube.objects import Key, Object
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.effects import Created, Effect, Granted
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.grants.entries import parse_entry
+from freehold.snowflake.grants.grant import Grantee
 from freehold.snowflake.model.spec import clone_source
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold_cli.account.grant_listings import GrantReader
 from freehold_cli.account.reader import Progress
 from freehold_cli.dry_run.changes import ObjectName, class_of
 from freehold_cli.dry_run.clones import read_cloned
+from freehold_cli.dry_run.later_access import DeclaredAccess
 from freehold_cli.dry_run.reconciler import DryRun
 from freehold_cli.plan.access.grants import ChangedGrants, is_new
 from freehold_cli.plan.access.lines import build_lines
@@ -53,10 +55,17 @@ class _Account:
 
 
 async def plan_access(
-    snowflake: SnowflakeClient, run: DryRun, entries: Iterable[PlanEntry], progress: Progress
+    snowflake: SnowflakeClient,
+    run: DryRun,
+    entries: Iterable[PlanEntry],
+    earlier: Sequence[DeclaredAccess],
+    progress: Progress,
 ) -> tuple[list[AccessChange], list[Unknown]]:
-    """Return the change in effective access, and what may be missing from it. `snowflake` reads the real accounts."""
-    accounts = await _group_by_account(run, entries)
+    """Return the change in effective access, and what may be missing from it.
+
+    `snowflake` reads the real accounts. `earlier` is the access that the changed resources declared before the plan.
+    """
+    accounts = await _group_by_account(run, entries, earlier)
     lines: list[AccessChange] = []
     unknowns: list[Unknown] = []
     for account in accounts:
@@ -73,7 +82,9 @@ async def plan_access(
     return lines, unknowns
 
 
-async def _group_by_account(run: DryRun, entries: Iterable[PlanEntry]) -> list[_Account]:
+async def _group_by_account(
+    run: DryRun, entries: Iterable[PlanEntry], earlier: Sequence[DeclaredAccess]
+) -> list[_Account]:
     """Return the accounts in which the entries have effects, sorted by name."""
     accounts = defaultdict[str, _Account](_Account)
     for entry in entries:
@@ -89,27 +100,34 @@ async def _group_by_account(run: DryRun, entries: Iterable[PlanEntry]) -> list[_
         account.effects += entry.effects
         if entry.edited:
             account.edited_effects += entry.effects
+            declared = [access for access in earlier if access.identity.account == login.account.key]
         else:
-            account.repeated.update(_find_repeated(run, entry))
+            declared = list(_declared_by_claims(run, entry.resource))
+        account.repeated.update(_find_repeated(entry.effects, declared))
     return sorted(accounts.values(), key=lambda account: account.name)
 
 
-def _find_repeated(run: DryRun, entry: PlanEntry) -> Iterator[ListedGrant]:
-    """Yield the future grants on schemas that a RoleAccess also declares on their database."""
-    key = entry.resource
-    claimed = run.deps.claim_index.owned_by((SNOWFLAKE_GROUP, key.kind, key.namespace, key.name))
-    rules = filter(None, (parse_entry(identity.name) for identity in claimed))
-    selectors = [selector for rule in rules for selector in rule.selectors]
-    for effect in entry.effects:
+def _declared_by_claims(run: DryRun, key: Key) -> Iterator[DeclaredAccess]:
+    """Yield the access that the entries of an unchanged RoleAccess declare."""
+    for identity in run.deps.claim_index.owned_by((SNOWFLAKE_GROUP, key.kind, key.namespace, key.name)):
+        if rule := parse_entry(identity.name):
+            yield from (DeclaredAccess(identity, Grantee.role(rule.role), selector) for selector in rule.selectors)
+
+
+def _find_repeated(effects: Iterable[Effect], declared: Sequence[DeclaredAccess]) -> Iterator[ListedGrant]:
+    """Yield the new future grants on schemas that were already declared, together with those on their database.
+
+    A reader of `D.*` gains nothing by repeating a future grant on D.S, or by being narrowed to D.S.
+    """
+    for effect in effects:
         if not isinstance(effect, Granted):
             continue
+        selectors = [access.selector for access in declared if access.grantee == effect.grantee]
         for grant in effect.grants:
             on_database = grant._replace(parts=grant.parts[:1])
-            if (
-                grant.future
-                and grant != on_database
-                and any(selector.may_select(on_database) for selector in selectors)
-            ):
+            if not grant.future or grant == on_database:
+                continue
+            if any(selector.may_select(grant) and selector.may_select(on_database) for selector in selectors):
                 yield ListedGrant(Principal(*effect.grantee), grant)
 
 

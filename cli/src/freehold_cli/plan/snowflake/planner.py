@@ -46,7 +46,8 @@ class SnowflakePlanner:
         self._scheduler = self._reconciler.scheduler
         self._checks = NameChecks(run, self._list_failed, self._state.stored)
         self._denied_manifests = dict(rejected)
-        self._earlier_access: list[later_access.DeclaredAccess] = []
+        self.earlier_access: list[later_access.DeclaredAccess] = []
+        """The access that the edited and deleted resources declared before the plan."""
 
     @property
     def unknowns(self) -> list[Unknown]:
@@ -77,7 +78,7 @@ class SnowflakePlanner:
         await self._read_ahead.read_all(key for key in existing if key not in unchanged)
 
         for key in existing.keys() - unchanged.keys():
-            self._earlier_access += await later_access.read_declared(state.deps, existing[key])
+            self.earlier_access += await later_access.read_declared(state.deps, existing[key])
 
         # The apply changes the claims, so these two are read from them first.
         revoking_roles = {role for key in state.stored for role in self._find_revoking_roles(key)}
@@ -111,7 +112,7 @@ class SnowflakePlanner:
         if self._state.adopts_all:
             return []
         renames = [effect for entry in entries for effect in entry.effects if isinstance(effect, Renamed)]
-        earlier = later_access.EarlierAccess(self._earlier_access, renames)
+        earlier = later_access.EarlierAccess(self.earlier_access, renames)
         keys = []
         for entry in entries:
             if entry.action is PlanAction.DENY or entry.after in (None, entry.before):

@@ -61,6 +61,7 @@ PASSING: Mapping[str, PullRequest] = {
     "fewer types": ([schemas("SALES.PUBLIC")], [], [schemas("SALES.PUBLIC", types=["VIEW"])]),
     "lower level": ([schemas("SALES.*", "Write")], [], [schemas("SALES.*")]),
     "narrower pattern": ([tables("SALES.*.T*")], [], [tables("SALES.PUBLIC.TA*")]),
+    "one schema instead of all": ([schemas("SALES.*")], [], [schemas("SALES.PUBLIC")]),
     "new exception": ([tables("SALES.PUBLIC.T*")], [], [tables("SALES.PUBLIC.T*", "SALES.PUBLIC.TAX*")]),
     "other resource": ([tables("SALES.PUBLIC.T*")], [], [tables("SALES.PUBLIC.T*", resource="y")]),
     "adoption": ([], ["GRANT SELECT ON TABLE SALES.PUBLIC.T TO ROLE A"], [tables("SALES.PUBLIC.T*")]),
@@ -84,6 +85,11 @@ def test_wider_rule_without_a_statement_needs_approval(tmp_path: Path, name: str
     verdict = check(tmp_path, STOPPED[name])
     assert verdict.is_stopped, verdict
     assert "may give access later" in str(verdict.json["unknown"])
+
+
+def test_higher_level_on_one_of_the_schemas_needs_approval(tmp_path: Path) -> None:
+    verdict = check(tmp_path, ([schemas("SALES.*")], [], [schemas("SALES.EMPTY", "Write", types=["TABLE"])]))
+    assert "future tables" in verdict.stderr
 
 
 @pytest.mark.parametrize("name", PASSING)

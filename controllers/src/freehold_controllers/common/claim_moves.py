@@ -17,6 +17,7 @@ from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
+from freehold.api.access import WILDCARD
 from freehold.claims.model import CLAIM, Claim, ClaimSpec
 from freehold.claims.renames import NameChange, find_needed, followed_objects
 from freehold.claims.store import ClaimStore
@@ -46,7 +47,7 @@ async def follow_pointers(store: ClaimStore, index: ClaimIndex, claim: Claim) ->
             claim = await store.replace(claim, moved_spec)
             continue
         existing = await store.read(moved_spec.identity.identity.hash)
-        if existing and existing.spec.proof and not moved_spec.proof:
+        if existing and existing.spec.proof and (not moved_spec.proof or _is_successor(existing.spec, moved_spec)):
             # A rename back leads here. An attempt under the other name must not replace the proof of ownership.
             if await _is_still_recorded(store, change):
                 await store.delete(claim)
@@ -57,6 +58,19 @@ async def follow_pointers(store: ClaimStore, index: ClaimIndex, claim: Claim) ->
             claim = copy
         else:
             await store.delete(copy)
+
+
+def _is_successor(existing: ClaimSpec, moved: ClaimSpec) -> bool:
+    """Return True if another resource of the namespace has applied the same grant rule to the renamed objects.
+
+    It can do so between the rename and the move. If the old holder got the claim, it would revoke the other's grants.
+    """
+    is_other = existing.held and existing.holder.resource_key != moved.holder.resource_key
+    if not (existing.grant and moved.grant and is_other) or existing.holder.namespace != moved.holder.namespace:
+        return False
+    recorded = existing.grant.created_on or {}
+    named = {name: time for name, time in (moved.grant.created_on or {}).items() if WILDCARD not in name}
+    return bool(named) and named.items() <= recorded.items()
 
 
 async def is_being_renamed(store: ClaimStore, claim: ClaimSpec) -> bool:

@@ -52,6 +52,17 @@ def test_attempt_under_a_reverted_name_does_not_replace_the_proof_of_ownership()
     run_scenario(EstateMachine(), steps)
 
 
+def test_removed_rule_does_not_follow_a_rename_onto_the_claim_of_its_successor() -> None:
+    options = {"by_name": True, "webhook": True, "existing": None, "first": [("all and future", ("SELECT",))]}
+    late = ("concurrent", 77, (-1, "timeout, late delivery", "drops its table"))
+    replaced = ("concurrent", 809, (-2, "external change", "replaces its table"))
+    steps = [
+        step("begin", topic="grants", deletion=(None, 0), **options, then=SETTLE),
+        step("remove_and_restore", file=None, first=late, renamed=49, resource="b", then=replaced),
+    ]
+    run_scenario(EstateMachine(), steps)
+
+
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     options = {"by_name": True, "webhook": True, "existing": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [

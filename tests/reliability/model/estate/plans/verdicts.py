@@ -21,10 +21,14 @@ class Verdicts:
 
     @property
     def locked_out(self) -> set[Key]:
-        """The resources that wait for a lock-out. Their plan passes, so that an incident stops no pull request."""
+        """The resources that wait for a lock-out. Their plan passes, so that an incident stops no pull request.
+
+        A dropped user or role is a lock-out. A dropped table, schema or database is not, and its plan fails.
+        """
         reasons = (Reason.EXTERNAL_OBJECT_MISSING, Reason.LOCKOUT_KEPT)
         drifted = (resource for resource in self._after.resources if has_condition(resource, "DriftDetected"))
-        return {resource.key for resource in drifted if _reason(resource) in reasons}
+        blocked = (resource for resource in drifted if _reason(resource) in reasons)
+        return {resource.key for resource in blocked if file_of(resource.key) not in ("database", "schema", "table")}
 
     @property
     def adding_missing_members(self) -> set[Key]:

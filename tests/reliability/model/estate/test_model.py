@@ -63,6 +63,18 @@ def test_removed_rule_does_not_follow_a_rename_onto_the_claim_of_its_successor()
     run_scenario(EstateMachine(), steps)
 
 
+def test_rule_with_an_unanswered_grant_revokes_until_the_time_of_that_grant() -> None:
+    options = {"by_name": True, "webhook": True, "existing": None, "first": [], "members": [("assignment", -12)]}
+    unanswered = ("settle", 257, (-1, "timeout before", "replaces its table"))
+    steps = [
+        step("begin", topic="users", deletion=(None, 0), **options, fails_if_exists=False, disabled=None, then=SETTLE),
+        step("edit_until", hours=36, day="before", between=SETTLE, then=unanswered),
+        step("edit_until", hours=12, day="after", between=SETTLE, then=("idle", 30, None)),
+        step("neighbor", change="grants the role", then=SETTLE),
+    ]
+    run_scenario(EstateMachine(), steps)
+
+
 def test_moved_grant_is_not_ready_before_a_concurrent_revocation_ends() -> None:
     options = {"by_name": True, "webhook": True, "existing": None, "first": [("all in database", ("SELECT", "INSERT"))]}
     steps = [

@@ -110,6 +110,11 @@ class AccessInvariant:
     def _has_ended(self, resource: Object) -> bool:
         return has_expired(self._env.users, resource) and resource.uid in self._applied_until
 
+    def _has_unanswered_grant(self, resource: Object) -> bool:
+        """Return True if a GRANT of a resource may still arrive. It may have the `until` from before an edit."""
+        claims = (claim for claim in self._env.users.claims if claim.spec["holder"].get("uid") == resource.uid)
+        return any("GRANT" in claim.spec.get("grant", {}).get("pending", ()) for claim in claims)
+
     # --- Commits and reconciles ---
 
     def on_commit(self, snapshot: Snapshot) -> None:
@@ -138,7 +143,8 @@ class AccessInvariant:
         """Record the selection of a resource that is Ready after a reconcile that saw the objects as they are."""
         users, records = self._env.users, self._records[resource.uid]
         named = named_objects(users, snapshot, resource)
-        self._applied_until[resource.uid] = until_of(resource)
+        if not self._has_unanswered_grant(resource):
+            self._applied_until[resource.uid] = until_of(resource)
         if has_expired(users, resource):
             records.clear()
             return

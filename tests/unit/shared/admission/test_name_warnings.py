@@ -11,6 +11,7 @@ from freehold.api.model import Model, nested_model
 from freehold.api.text import Content, Names, declarations
 from freehold.catalog.registry import DECLARED_KINDS
 from freehold.snowflake.kinds.common.handlers import StagedFilesCodec
+from freehold.snowflake.kinds.grants.role_access import TemporaryUser
 from freehold.snowflake.kinds.registry import KINDS
 from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.touched import dotted_names, name_warnings, written_names
@@ -117,8 +118,9 @@ def test_every_field_splits_or_denies_a_qualified_name_unless_it_names_a_user() 
     for model, attribute in FIELDS:
         spec = with_name(model, attribute, "A.B")
         if [parts for *_, parts in written_names(spec)] == [("A.B",)] and not dotted_names("Table", spec):
-            kept.add(attribute)
-    assert kept == {"to_user", "user_name", "target_name", "users", "notify_users", "execute_as_user"}
+            kept.add("temporary_users" if model is TemporaryUser else attribute)
+    users = {"to_user", "user_name", "target_name", "users", "temporary_users", "notify_users", "execute_as_user"}
+    assert kept == users
 
 
 @pytest.mark.parametrize(

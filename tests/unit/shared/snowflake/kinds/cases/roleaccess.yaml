@@ -21,6 +21,11 @@ cases:
     - GRANT ROLE "R" TO ROLE "SYSADMIN"
     - GRANT ROLE "R" TO USER "jane@x.com"
 
+- case: temporary member
+  spec: {roleName: R, members: {temporaryUsers: [{name: JO, until: '2099-01-08T17:00:00Z'}]}}
+  create:
+    - GRANT ROLE "R" TO USER "JO" UNTIL '2099-01-08T17:00:00Z' RESET EXPIRATION
+
 - case: use a warehouse
   spec: {roleName: R, warehouses: [{name: W, level: Use}]}
   create:

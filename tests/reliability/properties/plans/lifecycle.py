@@ -77,7 +77,9 @@ class PlannedLifecycle(Lifecycle):
         elif problem and not (written and problem.startswith(Reason.DRIFT_DETECTED)):
             # Only Snowflake can tell that it rejects a statement.
             is_noted = any(problem.partition(": ")[2] in note for each in entries for note in each.notes)
-            assert written or is_noted or any(each.reason for each in entries), f"the plan does not predict: {problem}"
+            is_lockout = any(lockout.description in problem for each in entries for lockout in each.lockouts)
+            is_predicted = is_noted or is_lockout or any(each.reason for each in entries)
+            assert written or is_predicted, f"the plan does not predict: {problem}"
             assert not written or any(_is_same([each], written[:1]) for each in planned), "a statement is not planned"
         else:
             if self._kind.name == "View" and "columns" not in tree:

@@ -76,7 +76,10 @@ class _TaskGraph:
                 yield name
 
     def started_roots(self, names: Iterable[str]) -> list[str]:
-        return sorted(name for name in self.roots(names) if self.rows[name].get("state") == "started")
+        return sorted(filter(self.is_started, self.roots(names)))
+
+    def is_started(self, name: str) -> bool:
+        return self.rows.get(name, {}).get("state") == "started"
 
     def is_linked(self, name: str) -> bool:
         """Return whether a task has a predecessor, successor or finalizer relation."""
@@ -125,9 +128,24 @@ def order_steps(
 
 
 def _started_roots(target: Target, rows: Sequence[Row], diffs: Sequence[FieldDiff]) -> list[Target]:
-    """Return the started roots of the graphs that a task is in or is joining."""
-    names = _build_graph(rows).started_roots([target.parts[-1], *_joined_tasks(diffs)])
+    """Return the started roots of the graphs that a task is in or is joining, and the task if it leaves its graph.
+
+    Snowflake suspends a child or finalizer that becomes a root, even between two statements. See CHILD_BECAME_ROOT in
+    the reference of SHOW TASKS. If Freehold did not resume it, that would look like a lock-out.
+    """
+    own_name = target.parts[-1]
+    graph = _build_graph(rows)
+    names = graph.started_roots([own_name, *_joined_tasks(diffs)])
+    if _leaves_graph(diffs) and graph.is_started(own_name):
+        names.append(own_name)
     return [Target(target.object_type, (*target.parts[:-1], name)) for name in names]
+
+
+def _leaves_graph(diffs: Iterable[FieldDiff]) -> bool:
+    """Return True if the diffs remove all predecessors of a task, or the root that it finalizes."""
+    return any(
+        diff.field.attribute in ("after", "finalize_name") and diff.observed and not diff.desired for diff in diffs
+    )
 
 
 def _is_started_root(observation: Observation) -> bool:
@@ -264,6 +282,3 @@ def finalize_field() -> Any:
         codec=_TaskNameCodec(),
         derived=lambda spec: _in_same_schema(spec, spec.finalize_name),
     )
-
-
-# --- State field ---

@@ -23,11 +23,13 @@ BASES: dict[str, SpecTree] = {
     "View": {**IN_SCHEMA, "statement": "SELECT 'a'", "columns": [{"name": "A"}]},
     "FunctionSQL": {**IN_SCHEMA, "returns": "NUMBER", "body": "1"},
     "ResourceMonitor": {"name": "X", "creditQuota": 1},
+    "ReplicationGroup": {"name": "X", "objectTypes": ["DATABASES"], "allowedAccounts": ["ACME.VAULT"]},
     "GrantPrivilegesToAccountRole": {"accountRoleRef": {"name": "twin"}, **INHERITED},
     "GrantPrivilegesToDatabaseRole": {"databaseRoleRef": {"name": "twin"}, **INHERITED},
     "TagAssociation": {"tagRef": {"name": "twin"}, "tagValue": "a"},
 }
 SNOWPARK = {"warehouseType": "SNOWPARK-OPTIMIZED"}
+RUNNING = {"suspend": False}
 DATA_METRICS = {
     "dataMetricSchedule": "5 MINUTE",
     "dataMetricFunctions": [{"function": "SNOWFLAKE.CORE.NULL_COUNT", "columns": ["A"], "suspend": True}],
@@ -57,6 +59,11 @@ CHANGES = [
     ("Table", {"searchOptimization": ["SUBSTRING(B)"]}, {"searchOptimization": []}),
     ("Tag", {"allowedValues": ["a"], "onConflict": "a"}, {"allowedValues": ["b"], "onConflict": "b"}),
     ("Task", {"after": [{"name": "NIGHTLY_LOAD"}]}, {"finalizeName": "NIGHTLY_LOAD"}),
+    ("Task", RUNNING | {"after": [{"name": "NIGHTLY_LOAD"}]}, RUNNING | {"schedule": "5 MINUTE"}),
+    ("Task", RUNNING | {"after": [{"name": "NIGHTLY_LOAD"}]}, RUNNING | {"finalizeName": "NIGHTLY_LOAD"}),
+    ("Task", RUNNING | {"finalizeName": "NIGHTLY_LOAD"}, RUNNING | {"schedule": "5 MINUTE"}),
+    ("Task", RUNNING | {"finalizeName": "NIGHTLY_LOAD"}, RUNNING | {"after": [{"name": "NIGHTLY_LOAD"}]}),
+    ("Task", RUNNING | {"after": [{"name": "NIGHTLY_LOAD"}]}, {"suspend": True}),
     ("Task", {"overlapPolicy": "ALLOW_ALL_OVERLAP"}, {"allowOverlappingExecution": True}),
     ("View", {}, {"recursive": False}),
     ("View", _with_row_access_policy("twin"), OTHER_QUERY),
@@ -72,6 +79,7 @@ CHANGES = [
     ("ResourceMonitor", {"notifyUsers": ["LOADER", "LOADER"]}, {}),
     ("GrantPrivilegesToAccountRole", {"privileges": ["SELECT"]}, {"privileges": ["INSERT"]}),
     ("GrantPrivilegesToDatabaseRole", {"privileges": ["SELECT"]}, {"privileges": ["SELECT", "INSERT"]}),
+    ("ReplicationGroup", {"allowedDatabaseRefs": [{"name": "sales"}]}, {"allowedDatabaseRefs": []}),
     ("TagAssociation", {"objectType": "ACCOUNT"}, {"objectType": "ACCOUNT", "tagValue": "b"}),
 ]
 

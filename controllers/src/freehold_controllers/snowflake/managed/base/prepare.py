@@ -131,10 +131,10 @@ async def resolve_dependencies(
     spec = managed.spec
     references = await without_blocking(partial(find_references, spec, managed.resource.namespace), spec)
     names = {ref.field: await _read_name(managed, ref, account, get) for ref in references}
-    if names:
-        spec = with_resolved_names(spec, names)
-        if errors := validate_resolved_references(kind, spec):
-            raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
+    # This is needed without any names too: an empty list of references declares an empty list of names.
+    spec = with_resolved_names(spec, names)
+    if names and (errors := validate_resolved_references(kind, spec)):
+        raise ReconcileError(Reason.VALIDATION_FAILED, "; ".join(errors))
     # An observe-only resource sends nothing, so it reads no Secrets.
     secret_refs = () if spec.management_policies.observe_only else find_secret_references(spec)
     values = {secret_ref: await _read_secret(managed, secret_ref, secrets) for secret_ref in secret_refs}

@@ -79,3 +79,20 @@ async def test_child_is_deleted_although_its_root_cannot_be_resumed() -> None:
     await rig.reconcile(rig.delete(child))
     assert (states(rig), len(rig.claims)) == ({"ROOT": "suspended"}, 1)
     assert any('cannot resume "D"."PUBLIC"."ROOT"' in note for _, note in rig.events)
+
+
+async def test_child_that_leaves_a_started_graph_without_a_schedule_is_resumed_once_it_has_one() -> None:
+    rig = new_rig()
+    root = rig.apply("Task", "root", ROOT)
+    child = rig.apply("Task", "child", {**TASK, "name": "CHILD", "after": [{"name": "ROOT"}], "suspend": False})
+    await rig.reconcile(root, child)
+    assert states(rig) == {"ROOT": "started", "CHILD": "started"}
+
+    del rig.stored(child)["spec"]["after"]
+    await rig.reconcile(child, child)
+    assert "091453" in rig.sync_error(child)
+    assert states(rig) == {"ROOT": "started", "CHILD": "suspended"}
+
+    rig.stored(child)["spec"]["schedule"] = "5 MINUTE"
+    await rig.reconcile(child)
+    assert (rig.sync_error(child), states(rig)) == ("", {"ROOT": "started", "CHILD": "started"})

@@ -166,7 +166,8 @@ class Month:
         """Check the access of all users, and that nothing warns."""
         self.check_access()
         self.wait_for_conditions()
-        assert [*self.take_warnings(), *self.status()] == []
+        problems = [*self.take_warnings(), *self.status()]
+        assert problems == [], problems
 
     def request_deep_checks(self) -> None:
         """Wait for a deep check of each resource, which otherwise takes hours to come. None may write."""

@@ -173,6 +173,7 @@ def replace_leaked_key(month: Month) -> None:
     month.reader.run("freehold reconcile user/loader -n data || [ $? = 3 ]")
     month.wait_for_conditions("User loader: DriftDetected")
     assert month.status() == [("warning", "LockoutKept")]
+    assert "rsaPublicKeyValue" in month.run("kubectl get users.snowflake.freehold.dev loader -n data").split()
     assert not can_log_in(emulator, "LOADER", leaked)
     month.edit("Replace a leaked key")
     month.merge()

@@ -173,7 +173,8 @@ PROVIDER = PrinterColumn("PROVIDER", ".status.providerConfig", priority=1)
 # Taken from Synced, because Ready keeps its previous value during an outage or a pause.
 REASON = PrinterColumn("REASON", '.status.conditions[?(@.type=="Synced")].reason')
 MESSAGE = PrinterColumn("MESSAGE", '.status.conditions[?(@.type=="Synced")].message', priority=1)
-LOCKOUTS = PrinterColumn("LOCKOUTS", ".status.lockouts")
+# Only the first: the API server prints a list as JSON, and the longest cell sets the width of every row.
+LOCKOUT = PrinterColumn("LOCKOUT", ".status.lockouts[0]")
 AGE = PrinterColumn("AGE", ".metadata.creationTimestamp", "date")
 
 

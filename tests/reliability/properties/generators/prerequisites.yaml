@@ -745,7 +745,7 @@ rejections:
     - ^ExternalTable (?!.*'tableFormat').* AUTO_REFRESH is not supported with
     - ^(Iceberg|Dynamic)Table (?!.*'partitionBy').* Partition by and Cluster by cannot be specified together
     - ^Sequence ImmutableField.* ordering is "NOORDER"
-    - ^Table ImmutableField.* columns\[\w+\].collate is "[\w-]+", should be ""  # it came from defaultDDLCollation
+    - ^Table ImmutableField.* columns\[\w+\].collate is "[\w-]+", should be "".*'defaultDDLCollation'
     - ^Warehouse (?!.*'warehouseSize').* invalid property combination .*'WAREHOUSE_SIZE'
     - ^Warehouse (?!.*'resourceConstraint').* invalid property combination 'RESOURCE_CONSTRAINT'='MEMORY_16X'
   a new secondary is not promoted:

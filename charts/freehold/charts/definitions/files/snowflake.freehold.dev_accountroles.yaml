@@ -33,8 +33,8 @@ spec:
     - name: UNDECLARED
       jsonPath: .status.showOutput.undeclared
       type: string
-    - name: LOCKOUTS
-      jsonPath: .status.lockouts
+    - name: LOCKOUT
+      jsonPath: .status.lockouts[0]
       type: string
     - name: PROVIDER
       jsonPath: .status.providerConfig

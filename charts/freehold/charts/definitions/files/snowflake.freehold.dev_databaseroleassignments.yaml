@@ -30,8 +30,8 @@ spec:
     - name: SNOWFLAKE-NAME
       jsonPath: .status.fullyQualifiedName
       type: string
-    - name: LOCKOUTS
-      jsonPath: .status.lockouts
+    - name: LOCKOUT
+      jsonPath: .status.lockouts[0]
       type: string
     - name: PROVIDER
       jsonPath: .status.providerConfig

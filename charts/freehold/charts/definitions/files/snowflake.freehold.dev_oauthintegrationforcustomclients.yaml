@@ -28,8 +28,8 @@ spec:
     - name: SNOWFLAKE-NAME
       jsonPath: .spec.name
       type: string
-    - name: LOCKOUTS
-      jsonPath: .status.lockouts
+    - name: LOCKOUT
+      jsonPath: .status.lockouts[0]
       type: string
     - name: PROVIDER
       jsonPath: .status.providerConfig

@@ -36,8 +36,8 @@ spec:
     - name: EXPIRES
       jsonPath: .status.showOutput.expires_at
       type: string
-    - name: LOCKOUTS
-      jsonPath: .status.lockouts
+    - name: LOCKOUT
+      jsonPath: .status.lockouts[0]
       type: string
     - name: PROVIDER
       jsonPath: .status.providerConfig

@@ -34,8 +34,8 @@ spec:
     - name: SCHEMA
       jsonPath: .status.showOutput.schema_name
       type: string
-    - name: LOCKOUTS
-      jsonPath: .status.lockouts
+    - name: LOCKOUT
+      jsonPath: .status.lockouts[0]
       type: string
     - name: PROVIDER
       jsonPath: .status.providerConfig

@@ -31,8 +31,8 @@ spec:
     - name: DATABASE
       jsonPath: .status.showOutput.database_name
       type: string
-    - name: LOCKOUTS
-      jsonPath: .status.lockouts
+    - name: LOCKOUT
+      jsonPath: .status.lockouts[0]
       type: string
     - name: PROVIDER
       jsonPath: .status.providerConfig

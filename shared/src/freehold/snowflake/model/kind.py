@@ -20,7 +20,7 @@ from freehold.api.messages import Remedy, field_error, join_remedies
 from freehold.api.reasons import Reason
 from freehold.api.resource import (
     AGE,
-    LOCKOUTS,
+    LOCKOUT,
     MESSAGE,
     PROVIDER,
     READY,
@@ -379,7 +379,7 @@ class Kind(ABC):
         )[: self.scope.value if database_column else 1]
         if self.is_role:
             names += (PrinterColumn("UNDECLARED", ".status.showOutput.undeclared"),)
-        lockouts = (LOCKOUTS,) if self.can_have_lockouts else ()
+        lockouts = (LOCKOUT,) if self.can_have_lockouts else ()
         return Resource(
             path=ResourceType(SNOWFLAKE_GROUP, VERSION, plural(self.name).lower(), self.name),
             spec=self.spec,

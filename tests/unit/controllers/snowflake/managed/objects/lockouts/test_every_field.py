@@ -63,7 +63,7 @@ def _assert_reported(estate: SampleEstate, name: str) -> None:
     (lockout,) = estate.lockouts
     assert lockout.startswith(name)
     assert "driftPolicy to correct" in estate.condition("DriftDetected")["message"]
-    assert "LOCKOUTS" in [column.name for column in KINDS[estate.sample.kind].resource.columns]
+    assert "LOCKOUT" in [column.name for column in KINDS[estate.sample.kind].resource.columns]
 
 
 @pytest.mark.parametrize(("kind", "field"), CASES)

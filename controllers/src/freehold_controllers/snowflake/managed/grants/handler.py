@@ -464,10 +464,12 @@ class ResourceRules:
         writer = self.ctx.writer
         decisions = [decision for decision in plan.decisions if decision.rule.declared]
         writer.report_lockouts(reports.find_lockouts(decisions, plan.account))
-        writer.report_notice(Reason.MEMBER_NOT_FOUND, reports.missing_members_note(decisions))
-        for decision in decisions:
-            if decision.lacks_member:
-                await watch_grantee(self.prepared, decision.rule.grantee)
+        missing = [decision.rule for decision in decisions if decision.lacks_member]
+        # A member that has never had the role may be next in the same apply: Helm sends a RoleAccess before a User.
+        are_new = all(rule.record.membership is None for rule in missing)
+        writer.report_notice(Reason.MEMBER_NOT_FOUND, reports.missing_members_note(decisions), suppress_event=are_new)
+        for rule in missing:
+            await watch_grantee(self.prepared, rule.grantee)
         may_name = await rule_set.cluster.name_filter()
         writer.report_notice(Reason.RENAMED_EXTERNALLY, reports.renamed_note(decisions, may_name))
         if not self.ctx.skips_privileges:

@@ -64,7 +64,16 @@ async def test_members_that_are_created_later_get_the_role(rig: AccessEstate, se
     assert "database role D.TEAM, role TEAM, user JOINER." in rig.notice(key, "MemberNotFound").replace(" and", ",")
     assert (rig.grants("USER BOB"), rig.grants("DATABASE ROLE D.DR")) == ({"USAGE D.DR"}, {"USAGE D.S"})
     rig.run("CREATE USER JOINER", "CREATE ROLE TEAM", "CREATE DATABASE ROLE D.TEAM")
-    assert (len(await rig.reconcile(key)), rig.notice(key, "MemberNotFound")) == (3, "")
+    assert (len(await rig.reconcile(key)), rig.notice(key, "MemberNotFound"), rig.warnings) == (3, "", [])
+
+
+@pytest.mark.parametrize(("kind", "field"), [("User", "users"), ("AccountRole", "roles")])
+async def test_member_that_is_applied_after_its_role_gives_no_warning(rig: AccessEstate, kind: str, field: str) -> None:
+    key = await rig.create(KEY.kind, KEY.name, {"roleName": "ANALYST", "members": {field: ["JO"]}})
+    assert " JO." in rig.notice(key, "MemberNotFound")
+    await rig.create(kind, "jo", {"name": "JO"})
+    await rig.reconcile(key)
+    assert (rig.notice(key, "MemberNotFound"), rig.warnings) == ("", [])
 
 
 async def test_member_whose_user_resource_is_deleted_is_a_notice(rig: AccessEstate) -> None:

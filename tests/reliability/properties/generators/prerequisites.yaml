@@ -693,13 +693,13 @@ rejections:
   user code does not match its types or columns:
     - ^(Function\w+|\w+Policy|Table|HybridTable|View) .* Snowflake error (000904|001482|002023|002057|002263|011201|011202|090207|100357)
     - ^DataMetricFunction .* (Object 'SALES.*\.T' does not exist|invalid identifier 'C')  # an edit renamed the sample's arguments
-    - ^Table .* Virtual column \w+ can't be in a clustering key
+    - ^Table .* (Virtual column \w+ can't be in a clustering key|Cannot set CHECK constraint on virtual column)
     - ^(DynamicTable|ExternalTable|MaterializedView) .* Snowflake error (000904|002025|002057)
     - ^(DynamicTable|MaterializedView) ImmutableField.* columns(\[.*\].type)? is
     - ^(DynamicTable|MaterializedView) .* is already an argument of a (masking|row access) policy
-    - does not match with (masking|row access) policy data type
+    - does not match with (masking|row access|storage lifecycle) policy data type
     - ^(EventTable|Table|HybridTable|View) .* duplicate column name
-    - ^DynamicTable .* (Snowflake error 09138[56]|does not match with storage lifecycle policy|cannot change column PLACED_AT from type TIMESTAMP)
+    - ^DynamicTable .* (Snowflake error 09138[56]|cannot change column PLACED_AT from type TIMESTAMP)
     - ^IcebergTable .* (Snowflake error (000904|002023|002263)|duplicate column name)
   conflict with another object:
     # The catalog is of another type than catalogType, or the schema has no default catalog.

@@ -162,12 +162,14 @@ def _add_constraint(context: Context, table: CatalogObject, constraint: Constrai
         table = with_columns(
             table, (replace(each, nullable=each.nullable and each.name not in required) for each in columns)
         )
-    name = constraint.name or _generated_name(table, len(others))
+    name = constraint.name or _generated_name(table, others)
     return with_constraints(table, (*others, replace(constraint, name=name)))
 
 
-def _generated_name(table: CatalogObject, index: int) -> str:
-    return f"SYS_CONSTRAINT_{uuid.uuid5(uuid.NAMESPACE_OID, f'{table.id} {table.name} {index}')}"
+def _generated_name(table: CatalogObject, others: Sequence[Constraint]) -> str:
+    """Return a name that depends on the names of the other constraints, and so is none of them."""
+    taken = [other.name for other in others]
+    return f"SYS_CONSTRAINT_{uuid.uuid5(uuid.NAMESPACE_OID, f'{table.id} {table.name} {taken}')}"
 
 
 def _check_duplicate(table: CatalogObject, others: Sequence[Constraint], constraint: Constraint) -> None:

@@ -339,6 +339,19 @@ def test_attempt_is_kept_while_the_deletion_of_its_schema_waits_for_a_table() ->
     run_scenario(EstateMachine(), steps)
 
 
+def test_plan_may_deny_a_resource_while_the_claim_of_a_deleted_one_is_new() -> None:
+    play(
+        parse(
+            "begin(topic='tags', deletion=('Delete', 0), by_name=False, webhook=True, existing=None, first=[],"
+            " then=('settle', 0, None), planned=True);"
+            "rename_resources(file=None, order='delete and reconcile first', replaces=False,"
+            " then=('changed', 112, (-1, 'crash after', 'replaces its table and copies grants')));"
+            "move_namespace(transfer=False, order='apply first', then=('settle', 0, None));"
+            "recreate_table(confirmed=True, then=('settle', 0, None))"
+        )
+    )
+
+
 def test_plan_waits_until_a_deleted_resource_no_longer_reserves_a_released_claim() -> None:
     play(
         parse(

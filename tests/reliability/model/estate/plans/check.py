@@ -15,6 +15,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from freehold.api.annotations import CONFIRM
+from freehold.claims.rules import GRACE_PERIOD
+from freehold.claims.store import parse_claim
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -54,6 +56,7 @@ ORDER_DECIDES = "plans that equal only some orders"
 
 The plan must equal the result of one order. This never excuses a drop that a passing plan omits. While earlier work
 is unfinished, timers decide too. A grant may then be interrupted, and the plan of a commit that fails only has to fail.
+A plan may also deny a resource for a new claim whose holder is gone, although the apply outlasts its grace period.
 """
 
 SNOWFLAKE_REJECTS = "plans with a statement that Snowflake rejects"
@@ -129,10 +132,19 @@ class PlanCheck:
         if not predicted.blocked and any(each.verb == "drop" for each in applied.effects - predicted.effects):
             return False
         if any(map(_is_pending, self._env.users.resources)):
-            both_fail = predicted.blocked and applied.blocked
-            if both_fail or not predicted.without_interruptions().difference(applied.without_interruptions()):
+            may_fail = predicted.blocked and (applied.blocked or self._has_new_claim_without_holder())
+            if may_fail or not predicted.without_interruptions().difference(applied.without_interruptions()):
                 return True
         return not all(predicted.difference(each) for each in others)
+
+    def _has_new_claim_without_holder(self) -> bool:
+        """Return True if an unused claim blocks others only for its grace period, because its holder is deleted."""
+        users = self._env.users
+        for claim in map(parse_claim, users.claims):
+            is_new = claim.held_since is not None and users.now - claim.held_since < GRACE_PERIOD
+            if is_new and claim.spec.proof is None and users.get(claim.spec.holder.resource_key) is None:
+                return True
+        return False
 
     def _check_with_base(self, manifests: Manifests, base: Manifests, expected: Result) -> None:
         variants: dict[str, dict[str, Any]] = {"with --base": {}}

@@ -352,6 +352,18 @@ def test_plan_may_deny_a_resource_while_the_claim_of_a_deleted_one_is_new() -> N
     )
 
 
+def test_plan_denies_a_dropped_user_that_is_no_longer_a_lockout() -> None:
+    play(
+        parse(
+            "begin(topic='users', deletion=(None, 0), by_name=True, webhook=True, existing=None, first=[],"
+            " then=('settle', 0, None), planned=True);"
+            "lock_out(changes=['drops the user'], restart=False, then=('settle', 0, None));"
+            "edit_lockout(setting=('corrects', True), first=('settle', 0, None), revert=False,"
+            " then=('settle', 0, None))"
+        )
+    )
+
+
 def test_plan_waits_until_a_deleted_resource_no_longer_reserves_a_released_claim() -> None:
     play(
         parse(

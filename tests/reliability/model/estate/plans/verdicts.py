@@ -24,11 +24,12 @@ class Verdicts:
         """The resources that wait for a lock-out. Their plan passes, so that an incident stops no pull request.
 
         A dropped user or role is a lock-out. A dropped table, schema or database is not, and its plan fails. So does
-        the plan that renames a dropped user or role, because that can never be applied.
+        the plan that renames a dropped user or role, because that can never be applied. With `driftPolicy: correct`,
+        nothing is a lock-out.
         """
         reasons = (Reason.EXTERNAL_OBJECT_MISSING, Reason.LOCKOUT_KEPT)
         drifted = (resource for resource in self._after.resources if has_condition(resource, "DriftDetected"))
-        blocked = (resource for resource in drifted if _reason(resource) in reasons)
+        blocked = (resource for resource in drifted if _reason(resource) in reasons and not _corrects(resource))
         blocked = (resource for resource in blocked if not _renames_missing_object(resource))
         return {resource.key for resource in blocked if file_of(resource.key) not in ("database", "schema", "table")}
 
@@ -66,6 +67,10 @@ class Verdicts:
 
     def _lacks_object(self, resource: Object) -> bool:
         return any(named not in self._snapshot.objects for named in links(self._after, resource).items())
+
+
+def _corrects(resource: Object) -> bool:
+    return bool(resource.spec.get("managementPolicies", {}).get("driftPolicy") == "correct")
 
 
 def _renames_missing_object(resource: Object) -> bool:

@@ -356,7 +356,7 @@ def test_plan_denies_a_dropped_user_that_is_no_longer_a_lockout() -> None:
     play(
         parse(
             "begin(topic='users', deletion=(None, 0), by_name=True, webhook=True, existing=None, first=[],"
-            " then=('settle', 0, None), planned=True);"
+            " then=('settle', 0, None), planned=True, members=[]);"
             "lock_out(changes=['drops the user'], restart=False, then=('settle', 0, None));"
             "edit_lockout(setting=('corrects', True), first=('settle', 0, None), revert=False,"
             " then=('settle', 0, None))"

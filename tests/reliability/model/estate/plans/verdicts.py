@@ -7,7 +7,13 @@ from freehold.kube.objects import Key, Object
 from tests.reliability.model.estate.account import Snapshot
 from tests.reliability.model.estate.manifests import file_of
 from tests.reliability.model.estate.plans.replica import Replica
-from tests.reliability.model.estate.resources import has_condition, has_expired, links, ready_condition
+from tests.reliability.model.estate.resources import (
+    corrects_lockouts,
+    has_condition,
+    has_expired,
+    links,
+    ready_condition,
+)
 from tests.reliability.model.users import SimulatedUsers
 
 
@@ -29,7 +35,7 @@ class Verdicts:
         """
         reasons = (Reason.EXTERNAL_OBJECT_MISSING, Reason.LOCKOUT_KEPT)
         drifted = (resource for resource in self._after.resources if has_condition(resource, "DriftDetected"))
-        blocked = (resource for resource in drifted if _reason(resource) in reasons and not _corrects(resource))
+        blocked = (resource for resource in drifted if _reason(resource) in reasons and not corrects_lockouts(resource))
         blocked = (resource for resource in blocked if not _renames_missing_object(resource))
         return {resource.key for resource in blocked if file_of(resource.key) not in ("database", "schema", "table")}
 
@@ -67,10 +73,6 @@ class Verdicts:
 
     def _lacks_object(self, resource: Object) -> bool:
         return any(named not in self._snapshot.objects for named in links(self._after, resource).items())
-
-
-def _corrects(resource: Object) -> bool:
-    return bool(resource.spec.get("managementPolicies", {}).get("driftPolicy") == "correct")
 
 
 def _renames_missing_object(resource: Object) -> bool:

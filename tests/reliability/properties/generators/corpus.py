@@ -60,19 +60,20 @@ class Corpus:
     def strings(self, node: SchemaNode) -> tuple[str, ...]:
         """Return valid strings for a field that has its own syntax."""
         if node.path not in self._known:
-            generic = hostile_strings.candidates_for(node.check) if node.check else ()
-            # SQL from samples and cases references objects that do not exist here.
-            from_specs = (
-                _known_values(self._kind).get(node.path, ())
-                if not node.check or not hostile_strings.is_sql(node.check)
-                else ()
-            )
-            candidates = [*(each for each in from_specs if isinstance(each, str)), *generic]
-            if node.schema.get("pattern") == TYPE_PATTERN:
-                # The field also accepts types that Snowflake may add, but the emulator rejects those.
-                candidates = list(SECURABLES)
-            self._known[node.path] = tuple(each for each in dict.fromkeys(candidates) if is_valid(node, each))
+            candidates = dict.fromkeys(self._candidates(node))
+            self._known[node.path] = tuple(each for each in candidates if is_valid(node, each))
         return self._known[node.path]
+
+    def _candidates(self, node: SchemaNode) -> list[str]:
+        if node.schema.get("pattern") == TYPE_PATTERN:
+            # The field also accepts types that Snowflake may add, but the emulator rejects those.
+            return list(SECURABLES)
+        generic = hostile_strings.candidates_for(node.check) if node.check else ()
+        if node.check and hostile_strings.is_sql(node.check):
+            # SQL from samples and cases references objects that do not exist here.
+            return list(generic)
+        from_specs = _known_values(self._kind).get(node.path, ())
+        return [*(each for each in from_specs if isinstance(each, str)), *generic]
 
     def maps(self, node: SchemaNode) -> tuple[Mapping[str, Any], ...]:
         """Return the known map values of a field."""
@@ -80,7 +81,10 @@ class Corpus:
 
 
 def is_valid(node: SchemaNode, text: str) -> bool:
+    """Return True if a string field accepts the text."""
     schema = node.schema
+    if "enum" in schema and text not in schema["enum"]:
+        return False
     if not schema.get("minLength", 0) <= len(text) <= schema.get("maxLength", len(text)):
         return False
     if "pattern" in schema and not re.search(schema["pattern"], text):

@@ -152,7 +152,7 @@ class SpecEditor(SpecGenerator):
         """Point `objectType` and `objectName`, if present, at an existing object."""
         if not state.keys() >= _SECURABLE_FIELDS:
             return state
-        accepted = (each for each in prerequisites.securables() if _accepts_type(node.fields["objectType"], each[0]))
+        accepted = (each for each in prerequisites.securables() if is_valid(node.fields["objectType"], each[0]))
         type_, parts = self._one_of(node, accepted)
         is_plain_name = node.fields["objectName"].schema.get("pattern") == NAME_PATTERN
         return {**state, "objectType": type_, "objectName": parts[-1] if is_plain_name else qualified(parts)}
@@ -196,10 +196,3 @@ def _optional_fields(node: SchemaNode) -> list[str]:
 
 def _is_secret(node: SchemaNode) -> bool:
     return node.fields.keys() == {"name", "key"}
-
-
-def _accepts_type(node: SchemaNode, object_type: str) -> bool:
-    """Return True if a field takes an object type. A field that tolerates unknown types has no enum."""
-    if "enum" in node.schema:
-        return object_type in node.schema["enum"]
-    return is_valid(node, object_type)

@@ -794,7 +794,7 @@ imports:
   a database from a listing shows the share behind it:
     - SharedDatabase.fromShare is added in .*'fromListing'
   a promoted secondary is imported as the primary that it now is:
-    - FailoverGroup.\w+ is added in (?=.*'asReplicaOf').*'promote'
+    - FailoverGroup.(objectTypes|allowedAccounts) is added in (?=.*'asReplicaOf').*'promote'
   a public key is written as a value:
     - User.rsaPublicKey2?Value is added in .*'rsaPublicKey2?'
   Snowflake does not return a required value:

@@ -129,7 +129,9 @@ class PlannedLifecycle(Lifecycle):
 
 
 def _is_noted_as_left(entry: PlanEntry, problem: str) -> bool:
-    """Return True if a note of the plan says that a difference stays which the problem names."""
+    """Return True if the problem is an external change that, by a note of the plan, is not corrected."""
+    if not problem.startswith(Reason.CHANGED_EXTERNALLY):
+        return False
     differences = (note.removeprefix(_NOT_CORRECTED) for note in entry.notes if note.startswith(_NOT_CORRECTED))
     return any(difference in problem for difference in differences)
 

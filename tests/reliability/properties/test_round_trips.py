@@ -46,7 +46,10 @@ async def test_api_integration_is_imported_with_its_oauth_client(env: PropertyEn
     await assert_adopted_unchanged(env, [imported])
 
 
-async def test_mcp_integration_without_a_secret_is_adopted_unchanged(env: PropertyEnvironment) -> None:
+@pytest.mark.parametrize("fields", [{}, {"resource": "https://a/", "allowedScopes": ["a"]}], ids=["bare", "resource"])
+async def test_mcp_integration_without_a_secret_is_adopted_unchanged(
+    env: PropertyEnvironment, fields: dict[str, object]
+) -> None:
     client = {"type": "OAUTH2", "authorizationEndpoint": "https://a/a", "tokenEndpoint": "https://a/t", "clientId": "c"}
     runner = RoundTripRunner()
     await runner.run_sample(
@@ -54,7 +57,7 @@ async def test_mcp_integration_without_a_secret_is_adopted_unchanged(env: Proper
         KINDS["APIIntegration"],
         apiProvider="external_mcp",
         allowedAuthenticationSecrets=None,
-        mcpAuthentication=client | {"clientAuthMethod": "NONE"},
+        mcpAuthentication=client | {"clientAuthMethod": "NONE"} | fields,
     )
     assert runner.completed, runner
 

@@ -235,7 +235,7 @@ def _diff_mcp(spec: APIIntegrationSpec, observed: Any, tracked: Collection[str])
         yield difference(change=Change.RECREATE)
     elif not _MCP_CODEC.matches(desired, observed):
         yield difference(actions=actions)
-    elif value.client_secret is not None or value.resource is not None:
+    elif value.client_secret is not None or (value.resource is not None and not observed.get("OAUTH_RESOURCE")):
         # Snowflake does not show the secret, and may not show the resource.
         yield difference(actions=actions, message="has changed in the spec or in its Secret", on_change=True)
 

@@ -129,3 +129,11 @@ cases:
   spec: {<<: *mcp, mcpAuthentication: {type: OAUTH_DYNAMIC_CLIENT, resourceUrl: 'https://m/b'}}
   old: *mcp
   recreate: [mcpAuthentication]
+- case: a changed resource indicator that Snowflake does not show is sent
+  spec: {<<: *mcp, mcpAuthentication: {type: OAUTH2, clientId: i, tokenEndpoint: 'https://m/t', authorizationEndpoint: 'https://m/a', clientAuthMethod: NONE, resource: 'https://m/'}}
+  tracked: [mcpAuthentication]
+  unsent: [mcpAuthentication]
+  show: {enabled: 'true'}
+  details: {describe: [{property: API_PROVIDER, property_value: EXTERNAL_MCP}, {property: API_ALLOWED_PREFIXES, property_value: 'https://m/'}, {property: API_USER_AUTHENTICATION, property_value: '{TYPE=OAUTH2, OAUTH_CLIENT_ID=i, OAUTH_TOKEN_ENDPOINT=https://m/t, OAUTH_AUTHORIZATION_ENDPOINT=https://m/a, OAUTH_CLIENT_AUTH_METHOD=NONE}'}]}
+  update:
+    - ALTER API INTEGRATION "M" SET API_USER_AUTHENTICATION = (TYPE = OAUTH2 OAUTH_CLIENT_ID = 'i' OAUTH_TOKEN_ENDPOINT = 'https://m/t' OAUTH_AUTHORIZATION_ENDPOINT = 'https://m/a' OAUTH_CLIENT_AUTH_METHOD = NONE OAUTH_RESOURCE = 'https://m/')

@@ -38,6 +38,10 @@ OTHER_POLICY = {"policy": "SALES.RAW.OTHER"}
 PROJECTED = {"columns": [{"name": "A", "projectionPolicy": OTHER_POLICY}]}
 QUOTED = {"columns": [{"name": "a) --", "type": "INT"}, {"name": "b", "type": "TEXT"}]}
 OTHER_QUERY = {"statement": "SELECT 'b'"}
+PUBLIC_KEY = (
+    "MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEjbNU9c6cKbUuBMNyWG4VFjWRalOs1Ll+6NmQAWBeE3IUzbkaOfLHD7K8NSWAJq06zwFpu1e1rR8k"
+    "S0fLrFGoFQ=="
+)
 
 
 def _with_row_access_policy(policy: str) -> SpecTree:
@@ -125,6 +129,12 @@ async def test_value_that_matched_only_as_a_default_is_planned(env: PropertyEnvi
     first = {**prerequisites.sample_fields("Service"), "name": "X", "minInstances": 1, "maxInstances": 3}
     second = {**first, "minInstances": 3, "minReadyInstances": 1}
     await PlannedLifecycle(env, KINDS["Service"]).run(first, second, second)
+
+
+async def test_plan_says_that_an_adopted_key_pair_is_disabled(env: PropertyEnvironment) -> None:
+    first = {"name": "X", "userName": "TOKEN_USER", "publicKey": PUBLIC_KEY, "disabled": True}
+    second = {**first, "disabled": False}
+    await PlannedLifecycle(env, KINDS["KeyPair"]).run(first, second, second)
 
 
 async def test_column_that_is_added_with_a_list_of_search_methods_is_not_optimized(env: PropertyEnvironment) -> None:

@@ -155,6 +155,10 @@ class DryRunClient(SnowflakeClient):
         match effect:
             case Granted() | Revoked():
                 _record_grants(changes, effect, now)
+            case Altered() if not recorded.sent:
+                # An update may need no statement, as for the publicKey of an adopted key pair. Reads are then still
+                # true, and a predicted row would hide that the key pair is disabled.
+                pass
             case Created() | Altered() | Dropped() if effect.target.binding:
                 self._record_binding(settings, effect, now)
                 if isinstance(effect, Created):

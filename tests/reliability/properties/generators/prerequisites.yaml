@@ -699,6 +699,7 @@ rejections:
   user code does not match its types or columns:
     - ^(Function\w+|\w+Policy|Table|HybridTable|View) .* Snowflake error (000904|001482|002023|002057|002263|011201|011202|090207|100357)
     - ^DataMetricFunction .* (Object 'SALES.*\.T' does not exist|invalid identifier 'C')  # an edit renamed the sample's arguments
+    - ^View .* reads no table, so it can't track changes
     - ^Table .* (Virtual column \w+ can't be in a clustering key|Cannot set CHECK constraint on virtual column)
     - ^(DynamicTable|ExternalTable|MaterializedView) .* Snowflake error (000904|002025|002057)
     - ^(DynamicTable|MaterializedView) ImmutableField.* columns(\[.*\].type)? is

@@ -9,7 +9,12 @@ from typing import Any
 from freehold.api.resource import ResourceType
 from freehold.kube.memory import MemoryApi
 from freehold.kube.objects import Object, Page
+from freehold.postgres.api.children import CNPG_DATABASES
 from tests.harness.fakes.clock import START_TIME
+
+
+def _is_cnpg(resource: Object) -> bool:
+    return resource.raw.get("apiVersion") == CNPG_DATABASES.api_version
 
 
 class MemoryKube(MemoryApi):
@@ -43,7 +48,12 @@ class MemoryKube(MemoryApi):
     ) -> AsyncGenerator[Page, None]:
         self.before_request("list", path.plural, "")
         async for page in super().list(path, namespace, label_selector=label_selector):
-            yield page
+            if path.plural == CNPG_DATABASES.plural:  # Snowflake's databases have the same plural
+                is_cnpg = path == CNPG_DATABASES
+                own = (each for each in page.objects if _is_cnpg(each) == is_cnpg)
+                yield Page(tuple(own), page.resource_version)
+            else:
+                yield page
 
     async def create(
         self, path: ResourceType, body: Mapping[str, Any], namespace: str | None = None, **_: Any

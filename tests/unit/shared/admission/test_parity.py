@@ -535,7 +535,7 @@ class Installation:
     async def plan(self, new: Object) -> Sequence[PlanEntry] | None:
         """Return the plan for a resource, or None if its kind has no objects to plan."""
         if self.postgres:
-            return await plan_postgres(self.kube, [new.raw])
+            return await plan_postgres(self.kube, [new.raw], children=self.kube)
         if new.kind not in KINDS:
             return None
         with pytest.MonkeyPatch.context() as patch:

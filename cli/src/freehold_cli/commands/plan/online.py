@@ -230,5 +230,5 @@ async def _plan_custom_kinds(
     entries = [plan_unread_kind(manifest, stored[manifest_key(manifest)]) for manifest in compared]
     if api.cluster:
         of_postgres = [manifest for manifest in manifests if manifest["kind"] in POSTGRES_KINDS]
-        entries += await postgres.plan_postgres(api, of_postgres)
+        entries += await postgres.plan_postgres(api, of_postgres, children=PlanApi(api.cluster))
     return entries

@@ -54,8 +54,14 @@ UNPLANNED_KINDS = CUSTOM_KINDS.keys() - POSTGRES_KINDS
 """Custom kinds that have no planner. Their plan only compares the manifest with the stored resource."""
 
 
-async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]) -> Sequence[PlanEntry]:
-    """Plan the manifests of PostgreSQL kinds. A class among them adds all clusters of that class to the plan."""
+async def plan_postgres(
+    kube: KubeClient, manifests: Sequence[Mapping[str, Any]], *, children: KubeClient
+) -> Sequence[PlanEntry]:
+    """Plan the manifests of PostgreSQL kinds. A class among them adds all clusters of that class to the plan.
+
+    CloudNativePG's resources are read from `children`. It has a kind Database too, which the plan's copy of the cluster
+    would take for that of Snowflake.
+    """
     get = live_getter(kube)
     applied: dict[Key, Object] = {}
     stored: dict[Key, Object] = {}
@@ -72,7 +78,7 @@ async def plan_postgres(kube: KubeClient, manifests: Sequence[Mapping[str, Any]]
             if resource.spec.get("class") in class_names:
                 applied.setdefault(resource.key, resource)
                 stored.setdefault(resource.key, resource)
-    planner = _PostgresPlanner(kube, applied, stored)
+    planner = _PostgresPlanner(kube, children, applied, stored)
     entries: list[PlanEntry] = []
     for key in sorted(applied, key=lambda key: (POSTGRES_KINDS.index(key.kind), key)):
         entries += await planner.plan_resource(applied[key])
@@ -110,10 +116,12 @@ def _plan_removal(resource: Key, description: str, deletion_policy: str | None) 
 class _PostgresPlanner:
     """Compares the children that resources should have with those in the cluster."""
 
-    def __init__(self, kube: KubeClient, applied: Mapping[Key, Object], stored: Mapping[Key, Object]) -> None:
+    def __init__(
+        self, kube: KubeClient, children: KubeClient, applied: Mapping[Key, Object], stored: Mapping[Key, Object]
+    ) -> None:
         """`applied` are the resources as they would be after the apply, and `stored` as they are now."""
-        self._get_live = live_getter(kube)
-        self._get_applied = _overlay_manifests(self._get_live, applied)
+        self._get_live = live_getter(children)
+        self._get_applied = _overlay_manifests(live_getter(kube), applied)
         self._claims = claim_store(kube, self._get_applied)
         self._stored = stored
 

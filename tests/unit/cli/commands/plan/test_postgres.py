@@ -303,6 +303,20 @@ def test_foreign_cnpg_database_is_denied_despite_adoption(cluster: CliCluster, t
     assert (denied["action"], code) == ("deny", 1)
 
 
+@pytest.mark.parametrize("options", [(), ("--prune",)], ids=["plain", "prune"])
+def test_cnpg_database_is_not_taken_for_a_snowflake_database(
+    cluster: CliCluster, tmp_path: Path, options: tuple[str, ...]
+) -> None:
+    """`--prune` lists the Snowflake Databases of the namespace, which says nothing about those of CloudNativePG."""
+    manifests = (class_(), postgres(), databases("app"))
+    store(cluster, *manifests)
+    cluster.kube.put(CNPG_DATABASES, "app-app", "a", spec={"name": "app", "cluster": {"name": "orders"}})
+    (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(manifests))
+    result = cluster.json("plan", "-f", str(tmp_path), "--all", *options)
+    assert actions(result["resources"])["Database app-app"] == "deny"
+    assert result["withoutManifest"] == []
+
+
 def test_adopted_database_is_retained_by_default(cluster: CliCluster, tmp_path: Path) -> None:
     store(cluster, class_(), postgres(), databases("app", "old"))
     account = account_from_object(Object(cluster.kube.objects["postgresclusters", "a", "orders"]))

@@ -292,9 +292,9 @@ class Simulation:
                 for task in running:
                     task.cancel()
 
-    async def _connect(self, _settings: ConnectionSettings, _tag: str, _timeout: timedelta) -> _Connection:
+    async def _connect(self, settings: ConnectionSettings, _tag: str, _timeout: timedelta) -> _Connection:
         await asyncio.sleep(STATEMENT_SECONDS)
-        return _Connection(self._engine, ROLE, USER)
+        return _Connection(self._engine, settings.role or ROLE, USER)
 
 
 def simulate(scenario: Callable[[Simulation], Awaitable[T]]) -> T:

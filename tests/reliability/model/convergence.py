@@ -198,6 +198,10 @@ def assert_converges(env: ModelEnvironment, invariants: Invariants) -> None:
     """End all faults, reconcile and advance time until the state is stable, then verify every resource."""
     env.deliver_delayed()
     env.restart()
+    # SHOW TABLES does not show such a change. The resync scheduler, which this model lacks and `resync/` tests, finds
+    # it in the listing of columns, and requests a deep check.
+    for key in invariants.late_column_senders:
+        env.users.annotate(key, "reconcile-now", "columns")
     stable_rounds = 0
     for _ in range(MAX_ROUNDS):
         before = _stable_state(env)

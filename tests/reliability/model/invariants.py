@@ -85,6 +85,7 @@ class Invariants(ModelListener):
         commented: The resource that last set each object's comment, by the object's created_on.
         overtaken: The created_on of each object whose comment was set by a statement that arrived after the field had
             been reset. The field is unmanaged by then; see "Fencing" in docs/operations/scaling.md.
+        late_column_senders: The resources of which a statement that changes a column has arrived late.
     """
 
     def __init__(self, env: ModelEnvironment) -> None:
@@ -92,6 +93,7 @@ class Invariants(ModelListener):
         self.creators: dict[datetime, Key] = {}
         self.commented: dict[datetime, Key] = {}
         self.overtaken: set[datetime] = set()
+        self.late_column_senders: set[Key] = set()
         self._may_stay_unmanaged: set[WriteStatement] = set()
         self._intended: dict[WriteStatement, ObjectInstance | None] = {}
         self._current: Object | None = None
@@ -225,6 +227,8 @@ class Invariants(ModelListener):
             assert current.created_on == (intended and intended.created_on), f"late {write}: {current}"
         if current and "COMMENT =" in write.text and self._has_reset_comment(write.sender):
             self.overtaken.add(current.created_on)
+        if write.verb == "ALTER" and " COLUMN " in write.text:
+            self.late_column_senders.add(write.sender)
         creates_object = current is None and all(find_object(account, each) for each in write.ref.containers)
         # A late CREATE leaves an empty, unmanaged object if its retry was dropped or its resource abandoned.
         if write.verb == "CREATE" and creates_object and write not in self._may_stay_unmanaged:

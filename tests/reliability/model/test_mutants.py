@@ -75,6 +75,14 @@ def test_update_that_arrives_after_the_next_edit_is_corrected_unless_its_field_w
     run_scenario(ReconcilerMachine(), [begin(kind), late, step("reconcile_all"), following])
 
 
+def test_rename_of_a_column_that_arrives_after_its_revert_is_found() -> None:
+    edit = partial(step, "edit", up=0, resource_id="a", webhook=False)
+    declared = edit(field=("columns", [ID, NOTE]), then=True)
+    renamed = {**NOTE, "name": "TEXT", "previousName": "NOTE"}
+    late = edit(field=("columns", [ID, renamed]), then=first_statement(FaultType.CRASH_THEN_LATE))
+    run_scenario(ReconcilerMachine(), [begin("Table"), declared, late, declared])
+
+
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_passing_scenario_violates_invariant_with_mutant(mutant: str) -> None:
     run_scenario(ReconcilerMachine(), SCENARIOS[mutant])

@@ -275,7 +275,9 @@ class Invariants(ModelListener):
             assert not new.may_own_object, f"{new.holder} took over the ownership record of {old.holder}"
             return
         target = get_annotation(holder, "transfer-to")
-        succeeds = target is None and holder.deleting and holder.namespace == new.holder.namespace
+        # An annotation that names its own resource is ignored, as the webhook warns.
+        has_target = target not in (None, old.holder.namespaced_name)
+        succeeds = not has_target and holder.deleting and holder.namespace == new.holder.namespace
         assert succeeds or target == new.holder.namespaced_name, f"{old.holder} lost its claim to {new.holder}"
         if old.holder.namespace != new.holder.namespace:
             receiver = self._env.users.get(holder_of(new))

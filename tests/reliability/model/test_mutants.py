@@ -83,6 +83,19 @@ def test_rename_of_a_column_that_arrives_after_its_revert_is_found() -> None:
     run_scenario(ReconcilerMachine(), [begin("Table"), declared, late, declared])
 
 
+def test_transfer_to_its_own_resource_does_not_keep_a_successor_from_the_claim() -> None:
+    apply = partial(step, "apply", up=0, name="W", spec={}, by_name=True, webhook=True, then=True)
+    steps = [
+        begin("Warehouse"),
+        delete(),
+        apply(resource_id="b"),
+        step("annotate", up=0, resource_id="b", annotation=("transfer-to", "n/b"), then=True),
+        step("delete", up=0, resource_id="b", forced=False, then=True),
+        apply(resource_id="a"),
+    ]
+    run_scenario(ReconcilerMachine(), steps)
+
+
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_passing_scenario_violates_invariant_with_mutant(mutant: str) -> None:
     run_scenario(ReconcilerMachine(), SCENARIOS[mutant])

@@ -85,7 +85,7 @@ def test_rename_of_a_column_that_arrives_after_its_revert_is_found() -> None:
 
 def test_transfer_to_its_own_resource_does_not_keep_a_successor_from_the_claim() -> None:
     apply = partial(step, "apply", up=0, name="W", spec={}, by_name=True, webhook=True, then=True)
-    steps = [
+    steps: list[Step] = [
         begin("Warehouse"),
         delete(),
         apply(resource_id="b"),

@@ -24,7 +24,7 @@ from benchmarks.account.company import LARGE_ROLE, Company, create_person
 from benchmarks.account.measurement import Measurement
 from benchmarks.account.simulation import Simulation, simulate
 from freehold.claims.model import CLAIM
-from freehold_cli.commands.plan.review.summary import Review
+from freehold_cli.library.planner.review.summary import Review
 
 _NEW_PERSON = "NEW@ACME.COM"
 _PLANNED_PERSON = "PLANNED@ACME.COM"

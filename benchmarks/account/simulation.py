@@ -43,8 +43,8 @@ from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVI
 from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_cli.commands.plan.online import plan_request
-from freehold_cli.commands.plan.request import PlanRequest
+from freehold_cli.library.planner.online import plan_request
+from freehold_cli.library.planner.request import PlanRequest
 from freehold_cli.library.planning.output import Plan
 from freehold_controllers.runtime.settings import ControllerOptions
 from freehold_controllers.snowflake.main import serve

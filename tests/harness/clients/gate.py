@@ -32,8 +32,8 @@ from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.client.session import Session, use_warehouse
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.all_kinds import KINDS
-from freehold_cli.commands.plan import online, session
 from freehold_cli.commands.plan.command import EXIT_CHANGES, EXIT_FAIL_ON
+from freehold_cli.library.planner import online, session
 from freehold_cli.library.platform.plan_user import ACCOUNT_PRIVILEGE, PLAN_ROLE, PLAN_USER, PRIVILEGES
 from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.seed import SeedAccount

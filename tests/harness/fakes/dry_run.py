@@ -7,9 +7,9 @@ from datetime import timedelta
 
 from freehold.kube.memory import MemoryApi, deep_copy
 from freehold.kube.objects import Key
-from freehold_cli.commands.plan.snowflake.order import Scheduler
 from freehold_cli.library.cluster.standalone import Caches
 from freehold_cli.library.dry_run.reconciler import DryRunGuard
+from freehold_cli.library.planner.snowflake.order import Scheduler
 from freehold_cli.library.planning.cluster import PlanApi
 from freehold_cli.library.planning.dry_run import NothingInFlight, PlanRun
 from freehold_controllers.snowflake.managed.base.context import Dependencies

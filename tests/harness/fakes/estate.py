@@ -20,8 +20,8 @@ from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.commands.claims.options import RestoreOptions
 from freehold_cli.commands.claims.restore import command as restore_command
-from freehold_cli.commands.plan import session
-from freehold_cli.commands.plan.request import PlanRequest
+from freehold_cli.library.planner import session
+from freehold_cli.library.planner.request import PlanRequest
 from freehold_cli.library.planning.cluster import PlanApi
 from freehold_cli.library.planning.output import Plan, PlanEntry
 from tests.harness.fakes.emulated_account import ACCOUNT_FACTS, InterceptedClient

@@ -40,7 +40,7 @@ SLOW_GROUPS = (
     "tests/frozen/test_snowflake.py",
     "tests/devstack/snowflake/sql/test_statements.py",
     "tests/reliability/model",
-    "tests/unit/cli/commands/plan/test_work.py",
+    "tests/unit/cli/library/planner/test_work.py",
     "tests/unit/controllers/snowflake/managed/objects/rename",
     "tests/unit/controllers/postgres/scenarios",
 )

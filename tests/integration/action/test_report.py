@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from freehold_cli.commands.plan.review.markdown import MAX_COMMENT_SIZE
+from freehold_cli.commands.plan.markdown import MAX_COMMENT_SIZE
 from tests.integration.action.github import GitHubApi, Job, Runner
 
 OLD_COMMIT = "b" * 40

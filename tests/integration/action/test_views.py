@@ -24,7 +24,7 @@ from tests.integration.action.github import GitHubApi, Runner
 from tests.integration.action.test_nightly import FILE, WORKFLOW, upload
 from tests.integration.action.test_report import review
 from tests.integration.action.test_steps import open_pull_request
-from tests.unit.cli.commands.plan.test_nightly import BASE, DATA, READS_MARTS, RULES, USERS, VIEW
+from tests.unit.cli.library.planner.test_nightly import BASE, DATA, READS_MARTS, RULES, USERS, VIEW
 
 KEY = rsa.generate_private_key(public_exponent=65537, key_size=2048)
 PUBLIC_KEY = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()

@@ -16,7 +16,7 @@ import yaml
 
 from freehold.snowflake.client.credentials import KeyPair, parse_key_pair
 from freehold.snowflake.model.capabilities import UNSEARCHED
-from freehold_cli.commands.plan.snowflake.reconciled import SQL_BODIES_WARNING
+from freehold_cli.library.planner.snowflake.reconciled import SQL_BODIES_WARNING
 from freehold_cli.library.platform.plan_user import PLAN_ROLE, PLAN_USER
 from freehold_devstack.base.processes import wait_until
 from tests.harness.doc_examples import code_blocks, section_blocks

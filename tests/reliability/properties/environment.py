@@ -31,9 +31,9 @@ from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.sql.query_tag import QueryTag
 from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_cli.commands.plan import session
 from freehold_cli.library.account.reader import AccountReader
 from freehold_cli.library.dry_run.names import list_names
+from freehold_cli.library.planner import session
 from freehold_cli.library.planning.output import PlanEntry
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.sql_statement import SQLStatementReconciler

@@ -11,7 +11,7 @@ import pytest
 from freehold.api.annotations import RECONCILE_NOW
 from freehold.kube.objects import Object
 from freehold.snowflake.model.observation import Row
-from freehold_cli.commands.plan.review.summary import Review
+from freehold_cli.library.planner.review.summary import Review
 from freehold_cli.library.status.state import state_of
 from tests.harness.fakes.grants.granted_account import run_cli
 from tests.harness.fakes.grants.used_account import EDITIONS

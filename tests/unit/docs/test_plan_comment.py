@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from freehold.kube.client import KubeClient
-from freehold_cli.commands.plan import session
+from freehold_cli.library.planner import session
 from freehold_cli.main import app
 from tests.harness.doc_examples import code_blocks
 from tests.harness.fakes.estate import Estate

@@ -17,7 +17,7 @@ OWN_MESSAGES = {
     "is owned by": _SHARED / "catalog/conflicts.py",
     "is out of date or was edited": _CLI / "library/manifests/generated.py",
     "no login": _CLI / "library/account/login/session.py",
-    "create it, or correct the name": _CLI / "commands/plan/snowflake/names.py",
+    "create it, or correct the name": _CLI / "library/planner/snowflake/names.py",
     "a gain of this change breaks a rule": _CLI / "commands/apply/refusals.py",
     "Freehold cannot read Secret": _CONTROLLERS / "common/secrets.py",
     "is not ready": _CONTROLLERS / "snowflake/managed/base/prepare.py",

@@ -21,12 +21,12 @@ from freehold.snowflake.planner import decide, decide_deletion
 from freehold.snowflake.planner import lockouts as object_lockouts
 from freehold.snowflake.planner.grants import decision, instances, lockouts, reports, temporary
 from freehold.snowflake.planner.grants.rule import GrantRule
-from freehold_cli.commands.plan import session
-from freehold_cli.commands.plan.request import PlanRequest
-from freehold_cli.commands.plan.snowflake import planner, selection
 from freehold_cli.library.dry_run import assumed
 from freehold_cli.library.dry_run.changes import Changes
 from freehold_cli.library.dry_run.client import DryRunClient
+from freehold_cli.library.planner import session
+from freehold_cli.library.planner.request import PlanRequest
+from freehold_cli.library.planner.snowflake import planner, selection
 from freehold_cli.library.planning.cluster import PlanApi, path_of
 from freehold_cli.library.planning.output import Plan
 from freehold_controllers.snowflake.managed.grants import handler, removed_rules

@@ -16,7 +16,7 @@ from freehold.claims.rules import GRACE_PERIOD
 from freehold.kube.objects import NAMESPACES, Key
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_cli.commands.plan import session
+from freehold_cli.library.planner import session
 from freehold_cli.library.planning.output import PlanAction
 from freehold_controllers.snowflake.managed.removal.released_claims import ReleasedClaimCollector
 from tests.harness.fakes.clock import START_TIME

@@ -27,8 +27,6 @@ from freehold.snowflake.provider.hosts import SNOWFLAKE_HOSTS
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold.snowflake.registry.declaration import declarations
 from freehold.snowflake.sql.script import ScriptPolicy
-from freehold_cli.commands.plan import session
-from freehold_cli.commands.plan.postgres import plan_postgres
 from freehold_cli.library.manifests.explanation import (
     CheckResult,
     ExplainRequest,
@@ -37,6 +35,8 @@ from freehold_cli.library.manifests.explanation import (
     explain_manifest,
     explain_resource,
 )
+from freehold_cli.library.planner import session
+from freehold_cli.library.planner.postgres import plan_postgres
 from freehold_cli.library.planning.output import PlanAction, PlanEntry
 from freehold_controllers.runtime.worker import RetryableError
 from freehold_controllers.snowflake.custom.field_export import FieldExportReconciler
@@ -645,7 +645,7 @@ async def test_cli_notes_a_privileged_role_and_still_checks_the_claim() -> None:
 async def test_plan_refuses_a_conflict_that_arises_after_admission(monkeypatch: pytest.MonkeyPatch) -> None:
     site = Installation(CASES["second owner"])
     await site.apply(*A_DATABASE[0])
-    monkeypatch.setattr("freehold_cli.commands.plan.snowflake.admission.admit_change", AsyncMock(return_value=[]))
+    monkeypatch.setattr("freehold_cli.library.planner.snowflake.admission.admit_change", AsyncMock(return_value=[]))
     new = Object({"kind": "Database", "metadata": {"name": "x", "namespace": "n"}, "spec": DATABASE})
     (entry,) = await site.plan(new) or ()
     assert entry.action is PlanAction.DENY

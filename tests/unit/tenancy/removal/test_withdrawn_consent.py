@@ -11,7 +11,7 @@ from freehold.api.annotations import ABANDON_DEPENDENTS
 from freehold.claims.model import CLAIM
 from freehold.kube.objects import Key
 from freehold.snowflake.client.errors import CircuitOpen
-from freehold_cli.commands.plan import session
+from freehold_cli.library.planner import session
 from tests.harness.fakes.estate import plan_entries
 from tests.harness.tenants.shared_account import SharedAccount, Spec, finance, sales, sales_objects
 from tests.unit.tenancy.test_attacks import ADOPT, GRANT, OBSERVE, grant, on_table

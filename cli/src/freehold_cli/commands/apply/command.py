@@ -22,21 +22,20 @@ from freehold_cli.commands.apply.kubectl import Result, run_kubectl
 from freehold_cli.commands.apply.options import ApplyOptions
 from freehold_cli.commands.apply.refusals import find_changed, find_denied, find_refusals
 from freehold_cli.commands.apply.waiting import wait_until_done
-from freehold_cli.commands.plan.command import build_plan
-from freehold_cli.commands.plan.inputs import with_repository
-from freehold_cli.commands.plan.options import PlanOptions
-from freehold_cli.commands.plan.renamed_manifests import with_replaced
-from freehold_cli.commands.plan.review.summary import Review
-from freehold_cli.commands.plan.review.text import print_text
-from freehold_cli.commands.plan.snowflake.names import as_refused
-from freehold_cli.commands.status.command import print_summary
-from freehold_cli.commands.status.options import StatusOptions
 from freehold_cli.library import console
 from freehold_cli.library.cluster.connection import run_in_cluster
 from freehold_cli.library.manifests.repository import find_root
 from freehold_cli.library.options import parse_timeout
+from freehold_cli.library.planner.build import build_plan
+from freehold_cli.library.planner.inputs import with_repository
+from freehold_cli.library.planner.options import PlanOptions
+from freehold_cli.library.planner.renamed_manifests import with_replaced
+from freehold_cli.library.planner.review.summary import Review
+from freehold_cli.library.planner.review.text import print_text
+from freehold_cli.library.planner.snowflake.names import as_refused
 from freehold_cli.library.planning.apply_set import Inventory, Ref, read_inventory
 from freehold_cli.library.planning.output import Plan
+from freehold_cli.library.status.output import current_screen, render
 
 _NOTHING_CHANGED = "nothing was changed"
 
@@ -136,7 +135,7 @@ async def _apply(change: _Change, seconds: float, kube: KubeClient) -> int:
 
     summary, progress = await wait_until_done(kube, inventory, change.changed, seconds)
     typer.echo()
-    print_summary(summary, kube.server_time, StatusOptions(verbose=change.options.verbose))
+    console.print_lines(render(summary, None if change.options.verbose else current_screen()))
     if progress.pending:
         console.warning(
             f"still pending: {_format_reasons(progress.pending.items())}; run `freehold apply` again to wait"

@@ -11,8 +11,8 @@ from typing import Any
 
 from freehold.base.text import format_names
 from freehold.kube.objects import NAMESPACES, Key, Object
-from freehold_cli.commands.plan.pauses import keeps_pause
 from freehold_cli.library.manifests.migration import with_settings
+from freehold_cli.library.planner.pauses import keeps_pause
 from freehold_cli.library.planning.apply_set import Inventory, Owner, Ref, keeps_access_on_deletion
 from freehold_cli.library.planning.cluster import contains, is_stored
 from freehold_cli.library.planning.output import Plan, PlanAction, Risk

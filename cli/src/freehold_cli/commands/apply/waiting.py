@@ -15,9 +15,9 @@ from freehold.kube import informer
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound, NotServed, Unavailable
 from freehold_cli.commands.apply.progress import Progress, find_unlisted, has_status, judge_progress
-from freehold_cli.commands.status.reader import read_estate
 from freehold_cli.library import console
 from freehold_cli.library.planning.apply_set import Inventory, Ref
+from freehold_cli.library.status.reader import read_estate
 from freehold_cli.library.status.resources import WatchingLister
 from freehold_cli.library.status.summary import Summary, summarize
 

@@ -7,8 +7,8 @@ from typing import Any
 import typer
 
 from freehold.base.option_groups import with_option_groups
-from freehold_cli.commands.plan.options import PlanOptions
 from freehold_cli.library.help_pages import PathsCommand, examples
+from freehold_cli.library.planner.options import PlanOptions
 from freehold_cli.library.usage_errors import usage_errors_exit_with_1
 
 app = typer.Typer()

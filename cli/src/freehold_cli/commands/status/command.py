@@ -17,11 +17,11 @@ from freehold.kube.environment import context_namespace
 from freehold.kube.errors import Forbidden, NotFound
 from freehold.kube.objects import NAMESPACES
 from freehold_cli.commands.status.options import StatusOptions
-from freehold_cli.commands.status.output import Screen, render, to_json
-from freehold_cli.commands.status.reader import read_estate
 from freehold_cli.library import console
 from freehold_cli.library.cluster.connection import run_in_cluster
 from freehold_cli.library.options import OutputFormat
+from freehold_cli.library.status.output import current_screen, render, to_json
+from freehold_cli.library.status.reader import read_estate
 from freehold_cli.library.status.resources import Lister, WatchingLister
 from freehold_cli.library.status.state import Severity
 from freehold_cli.library.status.summary import Summary, summarize
@@ -36,9 +36,6 @@ _EXIT_CODES = {
 _REFRESH_SECONDS = 1
 """Interval between summaries of the cached resources. Leases and time limits expire without a watch event."""
 
-_PIPE = Screen(width=120, height=50)
-"""The space for output that does not go to a terminal."""
-
 
 def show_status(options: StatusOptions) -> None:
     """Print the status and exit, or watch until interrupted."""
@@ -52,7 +49,7 @@ def show_status(options: StatusOptions) -> None:
             await _print_changes(kube, namespace, options)
             return 0
         summary = summarize(await read_estate(Lister(kube), namespace), kube.server_time)
-        print_summary(summary, kube.server_time, options)
+        _print_summary(summary, kube.server_time, options)
         return _exit_code(summary)
 
     raise typer.Exit(run_in_cluster(run, options.context))
@@ -88,7 +85,7 @@ async def _print_changes(kube: KubeClient, namespace: str | None, options: Statu
     logging.getLogger(informer.__name__).setLevel(logging.ERROR)
     async with aclosing(watch_summaries(kube, namespace)) as summaries:
         async for summary in summaries:
-            print_summary(summary, kube.server_time, options)
+            _print_summary(summary, kube.server_time, options)
 
 
 def _exit_code(summary: Summary) -> int:
@@ -97,16 +94,13 @@ def _exit_code(summary: Summary) -> int:
     return _EXIT_CODES[min((each.severity for each in summary.problems), default=Severity.NOTICE)]
 
 
-def print_summary(summary: Summary, now: datetime, options: StatusOptions) -> None:
+def _print_summary(summary: Summary, now: datetime, options: StatusOptions) -> None:
     """Print a summary in the format of the options."""
     if options.output is OutputFormat.JSON:
         console.print_json({"exitCode": _exit_code(summary), **to_json(summary, now)}, one_line=options.watch)
         return
-    out = console.out
-    # Two rows are for the prompt and the time.
-    screen = Screen(out.width, out.height - 2) if out.is_terminal else _PIPE
-    lines = render(summary, None if options.verbose else screen)
+    lines = render(summary, None if options.verbose else current_screen())
     if options.watch:
-        out.clear()
+        console.out.clear()
         lines.insert(0, Text(f"--- changed at {now:%Y-%m-%d %H:%M:%S} UTC", "dim"))
     console.print_lines(lines)

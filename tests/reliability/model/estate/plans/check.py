@@ -20,7 +20,7 @@ from freehold.claims.store import parse_claim
 from freehold.kube.conditions import is_current
 from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
-from freehold_cli.commands.plan.snowflake.entries import MAY_BE_DROPPED, MAY_BE_RETAINED
+from freehold_cli.library.planner.snowflake.entries import MAY_BE_DROPPED, MAY_BE_RETAINED
 from freehold_cli.library.planning.output import PlanAction
 from freehold_devstack.snowflake.engine.journal import OK
 from tests.harness.fakes.emulated_account import OUR_ROLE

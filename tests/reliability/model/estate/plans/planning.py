@@ -13,8 +13,8 @@ from freehold.base.clock import monotonic
 from freehold.base.sql import Sql
 from freehold.kube.memory import MemoryApi, deep_copy
 from freehold.snowflake.client.effects import Created, Granted, Revoked
-from freehold_cli.commands.plan import session
 from freehold_cli.library.dry_run.client import DryRunClient
+from freehold_cli.library.planner import session
 from freehold_cli.library.planning.output import PlanEntry
 from tests.harness.fakes.clock import virtual_time
 from tests.harness.fakes.emulated_account import InterceptedClient

@@ -22,8 +22,8 @@ from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import granted_account, run_cli
 from tests.harness.importing.kustomization import build_files
 from tests.unit.cli.commands.importing.access.test_read_access import read as read_access
-from tests.unit.cli.commands.plan.review.test_access import account, member
 from tests.unit.cli.commands.report.test_snapshot import read as read_snapshot
+from tests.unit.cli.library.planner.review.test_access import account, member
 
 pytestmark = pytest.mark.slow
 

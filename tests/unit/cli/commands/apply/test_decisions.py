@@ -14,7 +14,7 @@ from freehold_cli.commands.apply.kept_fields import describe_kept_fields
 from freehold_cli.commands.apply.kubectl import Result
 from freehold_cli.commands.apply.progress import find_unlisted, judge_progress
 from freehold_cli.commands.apply.refusals import find_refusals
-from freehold_cli.commands.plan.renamed_manifests import find_replaced, with_replaced
+from freehold_cli.library.planner.renamed_manifests import find_replaced, with_replaced
 from freehold_cli.library.planning.apply_set import PART_OF, ApplySet, Inventory, Ref
 from freehold_cli.library.planning.output import AccessChange, Plan, PlanAction, PlanEntry, Risk, RuleFailure
 from freehold_cli.library.status.state import Dependency, ResourceState, Severity, Symptom

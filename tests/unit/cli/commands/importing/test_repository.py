@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from freehold.kube.objects import Key
-from freehold_cli.commands.plan.review.summary import Review
 from freehold_cli.library.manifests.repository import open_repository
+from freehold_cli.library.planner.review.summary import Review
 from freehold_devstack.build import conda
 from tests.harness.fakes.grants.effective_access import commit
 from tests.harness.fakes.grants.granted_account import run_cli

@@ -17,8 +17,8 @@ from freehold.admission.result import Severity
 from freehold.catalog.resolve import claim_store
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.kinds.all_kinds import KINDS
-from freehold_cli.commands.plan.review.summary import Review
 from freehold_cli.library.manifests.explanation import admit_change
+from freehold_cli.library.planner.review.summary import Review
 from freehold_cli.library.planning.output import Plan
 from freehold_cli.main import app
 from freehold_devstack.build import conda

@@ -11,7 +11,7 @@ import pytest
 from typer.testing import Result
 
 from freehold.kube.objects import Key, Object
-from freehold_cli.commands.plan.review.summary import Review
+from freehold_cli.library.planner.review.summary import Review
 from freehold_cli.library.status.state import state_of
 from freehold_devstack.snowflake.engine.seed import Edition, SeedAccount
 from tests.harness.fakes.grants.granted_account import run_cli

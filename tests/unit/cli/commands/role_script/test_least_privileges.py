@@ -11,7 +11,7 @@ from freehold.kube.objects import Key
 from freehold.snowflake import role_script
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.role_options import AbsenceProof
-from freehold_cli.commands.plan import session
+from freehold_cli.library.planner import session
 from freehold_cli.library.planning.output import PlanAction, PlanEntry
 from freehold_cli.library.platform.plan_user import PLAN_ROLE
 from tests.harness.clients.gate import create_plan_role

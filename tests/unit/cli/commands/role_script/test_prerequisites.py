@@ -16,7 +16,7 @@ from freehold.kube.client import KubeClient
 from freehold.kube.objects import Object
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.sql.requirements import EDITION_BY_TYPE, Requirement
-from freehold_cli.commands.plan import session
+from freehold_cli.library.planner import session
 from freehold_cli.library.status.remedies import find_remedy
 from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.seed import SeedAccount

@@ -15,7 +15,7 @@ from freehold.api.resource import ResourceType
 from freehold.kube.errors import ApiError, Forbidden, NotServed, Unavailable
 from freehold.kube.objects import LEASES, NAMESPACES, Key, Object, WatchEvent
 from freehold_cli.commands.status.command import watch_summaries
-from freehold_cli.commands.status.output import Screen, render
+from freehold_cli.library.status.output import Screen, render
 from freehold_cli.library.status.remedies import REMEDIES
 from freehold_cli.library.status.state import TIME_LIMITS, TYPES, ResourceState, Severity, Symptom, state_of
 from freehold_cli.library.status.summary import EXPIRES_SOON, NO_CONTROLLER, NOT_READABLE, Estate, summarize

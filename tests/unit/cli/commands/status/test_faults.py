@@ -12,8 +12,8 @@ from freehold.postgres.api.common import CLUSTER_CLASSES
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.commands.doctor.findings import FindingStatus
 from freehold_cli.commands.doctor.resources import check_resources
-from freehold_cli.commands.status.reader import read_estate
 from freehold_cli.library.cluster.installation import Installation
+from freehold_cli.library.status.reader import read_estate
 from freehold_cli.library.status.resources import Lister
 from freehold_cli.library.status.summary import Estate, Summary, summarize
 from tests.harness.fakes.clock import VirtualClock

@@ -32,7 +32,7 @@ from tests.harness.clients.gate import Gate
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import account_reader, run_cli
 from tests.harness.fakes.recorded_use import TODAY, day, queried_account, run_role_script, run_script
-from tests.unit.cli.commands.plan.test_plan_role import platform
+from tests.unit.cli.library.planner.test_plan_role import platform
 
 pytestmark = pytest.mark.slow
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Key
-from freehold_cli.commands.plan import session
+from freehold_cli.library.planner import session
 from freehold_cli.library.planning.output import PlanAction, PlanEntry
 from tests.harness.fakes.estate import plan_entries
 from tests.harness.fakes.grants.spellings import CORRECT, SPELLINGS, AccessEstate

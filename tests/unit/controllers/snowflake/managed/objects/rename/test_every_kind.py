@@ -21,7 +21,7 @@ from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.planner import hashes
 from freehold.snowflake.role_options import AbsenceProof
-from freehold_cli.commands.plan.snowflake.reconciled import SQL_BODIES_WARNING
+from freehold_cli.library.planner.snowflake.reconciled import SQL_BODIES_WARNING
 from freehold_cli.library.planning.output import PlanAction
 from freehold_controllers.snowflake.managed.base.connector import VerifiedLogin
 from tests.harness.claim_records import issue_token

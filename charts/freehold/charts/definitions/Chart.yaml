@@ -4,4 +4,4 @@ apiVersion: v2
 name: definitions
 description: Freehold's CustomResourceDefinitions, and the templates that select those of the enabled kinds
 type: library
-version: 0.2.0
+version: 0.3.0

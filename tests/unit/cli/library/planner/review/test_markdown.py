@@ -9,7 +9,7 @@ import pytest
 from markdown_it import MarkdownIt
 
 from freehold.kube.objects import Key
-from freehold_cli.library.planner.review import markdown
+from freehold_cli.commands.plan import markdown
 from freehold_cli.library.planner.review.summary import Review
 from freehold_cli.library.planning.output import AccessChange, Plan, PlanAction, PlanEntry, Risk, Unknown
 

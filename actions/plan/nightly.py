@@ -24,7 +24,7 @@ from github_api import list_items, request, send
 _ARTIFACT, _FILE = "freehold-nightly", "nightly.json"
 _EVENTS = ("schedule", "workflow_dispatch")
 _MAX_RUNS = 20
-"""The runs whose artifacts are listed. In a public repository, none has the file."""
+"""The runs whose artifacts are listed. Without the variable FREEHOLD_UPLOAD, none has the file."""
 _MAX_MEBIBYTES = 64
 
 

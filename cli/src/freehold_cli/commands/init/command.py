@@ -17,8 +17,8 @@ from freehold_cli.library.rules.file import json_schema
 
 FILES = Path(__file__).with_name("files")
 
-IGNORED = (DEFAULT_REPORT.name, "*.p8", "*.pem")
-"""The lines of .gitignore: the report, which lists all users and grants, and private keys."""
+IGNORED = (DEFAULT_REPORT.name, "snapshot.json", "nightly.json", "*.p8", "*.pem")
+"""The lines of .gitignore: the files of `freehold report`, which show the access or use of each user, and keys."""
 
 _NEXT_STEPS = """\
 Wrote {count} files. Next:

@@ -38,7 +38,7 @@ def test_repository_has_platform_workflow_gitops_examples_and_editor_settings(tm
     for name, text in editor_files().items():
         assert (folder / name).read_text(encoding="utf-8") == text
     assert "neverTogether" in (folder / ".schemas/rules.json").read_text()
-    assert (folder / ".gitignore").read_text() == "freehold-report.html\n*.p8\n*.pem\n"
+    assert (folder / ".gitignore").read_text() == "freehold-report.html\nsnapshot.json\nnightly.json\n*.p8\n*.pem\n"
     assert RUNNER.invoke(app, ["validate", str(folder / "manifests")]).stdout == "Valid: 18 resources.\n"
 
 
@@ -98,7 +98,7 @@ def test_existing_gitignore_is_kept_with_a_warning(tmp_path: Path) -> None:
     (tmp_path / ".gitignore").write_text("ours")
     result = RUNNER.invoke(app, ["init", str(tmp_path)])
     assert result.exit_code == 0
-    assert "make sure that it has freehold-report.html, *.p8, *.pem" in result.stderr
+    assert "make sure that it has freehold-report.html, snapshot.json, nightly.json, *.p8, *.pem" in result.stderr
     assert (tmp_path / ".gitignore").read_text() == "ours"
 
 
@@ -123,7 +123,7 @@ def test_nothing_is_written_if_a_name_is_taken(tmp_path: Path, name: str, is_bro
     assert is_broken_link or path.read_text() == "ours"
 
 
-def test_nightly_files_are_kept_after_a_broken_rule_and_stay_private() -> None:
+def test_nightly_files_are_uploaded_only_on_request_and_also_after_a_broken_rule() -> None:
     job = yaml.safe_load((FILES / ".github/workflows/rules.yaml").read_text())["jobs"]["rules"]
     *_, check, snapshot, for_plans = job["steps"]
     assert check["run"].rstrip().endswith('> "$RUNNER_TEMP/report/output.txt" 2>&1')
@@ -132,7 +132,7 @@ def test_nightly_files_are_kept_after_a_broken_rule_and_stay_private() -> None:
     assert snapshot["if"] == for_plans["if"] == "${{ !cancelled() && env.MAY_UPLOAD == 'true' }}"
     assert snapshot["with"]["retention-days"] == 400
     assert job["env"]["MAY_UPLOAD"].replace("github.event.repository.", "") == (
-        "${{ visibility == 'private' || (visibility == 'internal' && vars.FREEHOLD_UPLOAD_INTERNAL == 'true') }}"
+        "${{ vars.FREEHOLD_UPLOAD == 'true' && (visibility == 'private' || visibility == 'internal') }}"
     )
 
 

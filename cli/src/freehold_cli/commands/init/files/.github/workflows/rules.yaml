@@ -1,5 +1,5 @@
-# Checks the whole account against rules.yaml each night, finds access that was granted by hand, and keeps a snapshot of
-# who had access. To set it up:
+# Checks the whole account against rules.yaml each night, finds access that was granted by hand, and can keep a snapshot
+# of who had access. To set it up:
 #
 # 1. Replace OWNER and COMMIT with those of the Freehold release that you run, and set your account below.
 # 2. Create the service user FREEHOLD_REPORT with a key pair. As ACCOUNTADMIN, run the SQL that these commands print.
@@ -9,14 +9,16 @@
 #    If a network policy applies to that user, it must admit the addresses of the runners.
 # 3. Create the environment `report` in this repository, and allow only the default branch to use it.
 #    Store the private key as its secret SNOWFLAKE_REPORT_PRIVATE_KEY.
-# 4. In Settings > Actions > General, raise the retention of artifacts to 400 days. By default, GitHub keeps them for 90.
+# 4. Decide whether to upload the snapshot and nightly.json. ALL WHO CAN READ THIS REPOSITORY CAN DOWNLOAD THEM, and all
+#    members of an enterprise can read an internal one. The snapshot has each user's email address and access, and shows
+#    who has a password without MFA. Both files show which schemas each person has used.
+#    To upload them, set the repository's variable FREEHOLD_UPLOAD to `true`. A public repository never uploads them.
+#    In Settings > Actions > General, raise the retention of artifacts to 400 days. By default, GitHub keeps them for 90.
 # 5. Start this workflow by hand. Once it works, set the repository's variable FREEHOLD_NIGHTLY to `true`.
 #    Until then, the nightly run is skipped.
 #
-# The snapshot and the command's output name users and their access. They never reach the log. They are uploaded in a
-# private repository, where all who can read it can download them. All members of an enterprise can read an internal
-# repository: to upload them there, set the variable FREEHOLD_UPLOAD_INTERNAL to `true`. In a public repository nothing
-# is uploaded, so run the command yourself.
+# The command's output names users and their access, so it is uploaded with the snapshot and never reaches the log.
+# Without the upload, run the command yourself to see which rule is broken.
 #
 # The plan of a pull request reads nightly.json, to follow views and to show the use of the access that it removes.
 # It finds this workflow by the name of its file.
@@ -32,8 +34,8 @@ jobs:
     environment: report
     env:
       MAY_UPLOAD: >-
-        ${{ github.event.repository.visibility == 'private'
-        || (github.event.repository.visibility == 'internal' && vars.FREEHOLD_UPLOAD_INTERNAL == 'true') }}
+        ${{ vars.FREEHOLD_UPLOAD == 'true'
+        && (github.event.repository.visibility == 'private' || github.event.repository.visibility == 'internal') }}
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}

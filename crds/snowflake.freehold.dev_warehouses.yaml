@@ -259,9 +259,9 @@ spec:
                 - ADAPTIVE
                 - INTERACTIVE
                 type: string
-                description: Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place
-                  to or from INTERACTIVE. Some changes require the freehold.dev/confirm annotation, and drop and recreate
-                  the object.
+                description: Type of the warehouse. Without it, a new warehouse is STANDARD in every account, and an existing
+                  one keeps its type. Changing it briefly suspends the warehouse. It cannot be changed in place to or from
+                  INTERACTIVE. Some changes require the freehold.dev/confirm annotation, and drop and recreate the object.
               warehouseSize:
                 enum:
                 - XSMALL

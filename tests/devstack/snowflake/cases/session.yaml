@@ -44,8 +44,6 @@ invalid statements:
   - {sql: SHOW LOCKS, error: '000002', text: Unsupported feature 'LOCKS'.}
   - {sql: SHOW ORGANIZATION ACCOUNTS, error: '000002', text: Unsupported feature 'ORGANIZATION ACCOUNTS'.}
   - {sql: CREATE LOCK l, error: '001003', text: unexpected 'LOCK'}
-  - {sql: CREATE SCHEMA IDENTIFIER('d.s'), error: '000002', text: Unsupported feature 'IDENTIFIER()'.}
-  - {sql: DROP SCHEMA IDENTIFIER($x), error: '000002', text: Unsupported feature 'IDENTIFIER()'.}
   - {sql: SHOW MANAGED ACCOUNTS, error: '000002', sqlstate: 0A000, text: Unsupported feature 'MANAGED ACCOUNTS'.}
 
 # https://docs.snowflake.com/en/sql-reference/sql/use

@@ -89,7 +89,7 @@ invalid syntax is rejected:
   - {sql: CREATE TRANSIENT WAREHOUSE w, error: '001003', sqlstate: '42000'}
   - {sql: CREATE WAREHOUSE w COLOUR = 1, error: '001420', text: for 'WAREHOUSE'}
   - {sql: CREATE WAREHOUSE w DATA_RETENTION_TIME_IN_DAYS = 1, error: '001420', sqlstate: '22023'}
-  - {sql: 'CREATE WAREHOUSE w COMMENT = ''a'', AUTO_SUSPEND = 1', error: '001003', sqlstate: '42000'}
+  - {sql: 'CREATE WAREHOUSE w COMMENT = ''a'',', error: '001003', sqlstate: '42000'}
   - {sql: DROP WAREHOUSE w CASCADE, error: '001003', sqlstate: '42000'}
   - {sql: UNDROP WAREHOUSE w, error: '001003', sqlstate: '42000'}
   - {sql: SHOW WAREHOUSES STARTS WITH 'W', error: '001003', sqlstate: '42000'}
@@ -465,3 +465,19 @@ query acceleration can be disabled explicitly for Snowpark:
   - CREATE WAREHOUSE w WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED' ENABLE_QUERY_ACCELERATION = FALSE
   - ALTER WAREHOUSE w SET ENABLE_QUERY_ACCELERATION = FALSE
   - {sql: SHOW WAREHOUSES, rows: [{enable_query_acceleration: 'false'}]}
+
+# seen: the setup script of Snowflake's quickstart "Zero to Snowflake"
+commas between properties:
+  - CREATE WAREHOUSE w WAREHOUSE_SIZE = SMALL, AUTO_SUSPEND = 60 AUTO_RESUME = FALSE, STATEMENT_TIMEOUT_IN_SECONDS = 5
+  - {sql: SHOW WAREHOUSES, rows: [{size: Small, auto_suspend: 60, auto_resume: 'false'}]}
+
+# seen: the migration guide of the Terraform provider 2.23, and the changelog of Snowplane 0.1.1
+an account whose default type is ADAPTIVE:
+  - {default_warehouse_type: ADAPTIVE}
+  - CREATE WAREHOUSE a WAREHOUSE_SIZE = SMALL AUTO_SUSPEND = 60 INITIALLY_SUSPENDED = TRUE
+  - CREATE WAREHOUSE s WAREHOUSE_TYPE = STANDARD WAREHOUSE_SIZE = SMALL AUTO_SUSPEND = 60
+  - ALTER WAREHOUSE s SET COMMENT = 'c'
+  - sql: SHOW WAREHOUSES
+    rows: [{type: ADAPTIVE, size: null, auto_suspend: null}, {type: STANDARD, size: Small, auto_suspend: 60}]
+  - ALTER WAREHOUSE s UNSET WAREHOUSE_TYPE
+  - {sql: SHOW WAREHOUSES LIKE 'S', rows: [{type: ADAPTIVE}]}

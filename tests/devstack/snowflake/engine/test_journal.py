@@ -93,6 +93,7 @@ def test_failed_statement_has_no_effects(emulator: SnowflakeEmulator) -> None:
         ("CREATE USER u PASSWORD = 'it''s' TYPE = PERSON", "CREATE USER u PASSWORD = '***' TYPE = PERSON"),
         ("ALTER USER u SET password='x\\'y'", "ALTER USER u SET password='***'"),
         ("ALTER USER u SET PASSWORD = $$a b$$ COMMENT = 'c'", "ALTER USER u SET PASSWORD = '***' COMMENT = 'c'"),
+        ("set user_password = 'x'", "set user_password = '***'"),
         ("CREATE USER u PASSWORD 'x'", "CREATE USER u PASSWORD '***'"),
         ("CREATE USER u PASSWORD = 'never ends", "CREATE USER u PASSWORD = '***'"),
         ("CREATE USER u PASSWORD = bare, TYPE = PERSON", "CREATE USER u PASSWORD = '***', TYPE = PERSON"),

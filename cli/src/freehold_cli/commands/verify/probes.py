@@ -47,7 +47,7 @@ class Probe:
     Attributes:
         statements: Run in order. `{x}`, `{y}` and `{z}` are unused names in the schema `{schema}` of `{database}`, and
             `{like_x}` and so on are the clauses of SHOW that select them. `{role}`, `{parent}` (another role),
-            `{user}` and `{warehouse}` are objects of the run, and `{like_role}` and `{like_user}` select one. After
+            `{user}` and `{warehouse}` are objects of the run, and `{like_role}` and so on select one. After
             `_NOW`, `{past}`, `{in_1_hour}` and `{in_2_hours}` are timestamps. `{key_1}` and `{key_2}` are public keys.
             After `_SHOW_KEYS`, `{rotated}` is the name of the rotated key pair.
         read: Returns the answer. If a statement fails, the answer is `error` and its number instead.
@@ -683,6 +683,7 @@ PROBES = (
             "REVOKE SELECT ON FUTURE VIEWS IN SCHEMA {schema} FROM ROLE {role}",
         ),
         _has_select,
+        "yes",
     ),
     Probe(
         "Rows that IMPORTED PRIVILEGES on SNOWFLAKE adds",
@@ -836,6 +837,13 @@ PROBES = (
         (*_rotated_token("B"), "ALTER USER {user} MODIFY PROGRAMMATIC ACCESS TOKEN B RENAME TO {user}", _SHOW_TOKENS),
         _follows_renamed_token,
     ),
+    # The run creates its warehouse from a spec without a type, and with a size and an auto-suspend.
+    Probe(
+        "Type and auto-suspend of a warehouse that is created as STANDARD",
+        ("SHOW WAREHOUSES {like_warehouse}",),
+        lambda results: f"{results[0][0]['type']}, {'suspends' if results[0][0]['auto_suspend'] else 'never suspends'}",
+        "STANDARD, suspends",
+    ),
     _all_privileges("DATABASE", "{database}"),
     _all_privileges("SCHEMA", "{schema}"),
     _all_privileges("WAREHOUSE", "{warehouse}"),
@@ -895,7 +903,9 @@ async def run_probe(
     number = PROBES.index(probe) + 1
     values = {"database": sql.identifier(schema[0]), "schema": sql.identifier(*schema)}
     values |= {key: sql.identifier(name) for key, name in names.items()}
-    values |= {f"like_{key}": sql.sql("LIKE {name}", name=sql.like(names[key])) for key in ("role", "user")}
+    values |= {
+        f"like_{key}": sql.sql("LIKE {name}", name=sql.like(names[key])) for key in ("role", "user", "warehouse")
+    }
     values |= {name: sql.literal(base64.b64encode(key).decode()) for name, key in _PUBLIC_KEYS.items()}
     for letter in "xyz":
         name = f"PROBE{number}{letter.upper()}"

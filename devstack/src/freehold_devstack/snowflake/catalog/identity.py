@@ -20,6 +20,7 @@ class AccountIdentity:
         peers: The other accounts of the organization, as ORGANIZATION.ACCOUNT.
         password_history: Number of a user's latest passwords that cannot be set again.
         create_or_alter_renews: CREATE OR ALTER gives an existing view, function or procedure a new created_on.
+        default_warehouse_type: The type of a warehouse whose WAREHOUSE_TYPE is omitted or unset.
         startup_seconds: Time that compute pools, services and search indexes take to start.
         images: The images in the image registry, as /<database>/<schema>/<repository>/<image>:<tag>.
         hints: Whether errors name the missing privilege, as Snowflake does since 2026.
@@ -38,6 +39,7 @@ class AccountIdentity:
     peers: frozenset[str] = frozenset()
     password_history: int = 1
     create_or_alter_renews: bool = False
+    default_warehouse_type: str = "STANDARD"
     startup_seconds: int = 0
     images: tuple[str, ...] = ()
     hints: bool = True

@@ -629,7 +629,7 @@ class ObjectType:
         required: Properties that clauses must set, unless CREATE uses CLONE or LIKE.
         sources: Properties that name another source for the object. CREATE OR ALTER rejects them.
         parameters: Names of the parameters that can be set on an object.
-        comma_separated: Settings that CREATE also accepts with commas between them.
+        comma_separated: Settings that CREATE also accepts with commas between them. None means all.
         parameters_in_create: Whether CREATE can set parameters. If not, only ALTER and CREATE OR ALTER can.
         alter_parts: Clauses that ALTER accepts after the settings or on their own.
         actions: Type-specific forms of ALTER.
@@ -674,7 +674,7 @@ class ObjectType:
     properties: tuple[ObjectProperty, ...] = ()
     sources: frozenset[str] = frozenset()
     parameters: tuple[str, ...] = ()
-    comma_separated: frozenset[str] = frozenset()
+    comma_separated: frozenset[str] | None = frozenset()
     parameters_in_create: bool = True
     alter_parts: tuple[CustomClause, ...] = ()
     actions: tuple[AlterAction, ...] = ()

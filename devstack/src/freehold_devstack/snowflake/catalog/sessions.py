@@ -26,6 +26,7 @@ class Session:
         restricted: Whether USE ROLE and USE SECONDARY ROLES are rejected.
         database, schema, warehouse: IDs of the current objects.
         parameters: Only the parameters set on the session.
+        variables: The value of each session variable, as an SQL constant.
         active_at: Time of the last client activity, in seconds since the Unix epoch.
         address: The client's IP address.
         authenticator: The driver's name for the authentication method.
@@ -43,6 +44,7 @@ class Session:
     schema: int | None = None
     warehouse: int | None = None
     parameters: dict[str, Scalar] = field(default_factory=dict)
+    variables: dict[str, str] = field(default_factory=dict)
     active_at: float = 0
     address: str = "127.0.0.1"
     authenticator: str = ""

@@ -9,8 +9,9 @@ from freehold_devstack.snowflake.catalog.model import Context, Statement, TypeRe
 from freehold_devstack.snowflake.catalog.tags import parse_account_tags
 from freehold_devstack.snowflake.engine.history_select import parse_select_history
 from freehold_devstack.snowflake.engine.usage_query import parse_select_usage
+from freehold_devstack.snowflake.objects.loading.copy import parse_copy
 from freehold_devstack.snowflake.objects.loading.stage import parse_list
-from freehold_devstack.snowflake.objects.relations.dml import parse_insert, parse_merge
+from freehold_devstack.snowflake.objects.relations.dml import parse_insert, parse_merge, parse_update
 from freehold_devstack.snowflake.objects.relations.select_all import CountRows, SelectAll, parse_relation
 from freehold_devstack.snowflake.objects.tables.indexes import parse_create_index, parse_drop_index
 from freehold_devstack.snowflake.sql import errors
@@ -18,6 +19,7 @@ from freehold_devstack.snowflake.sql.parser import Parser, phrases
 from freehold_devstack.snowflake.sql.results import ResultSet
 from freehold_devstack.snowflake.sql.scripting import BlockTracker
 from freehold_devstack.snowflake.sql.tokens import Token, TokenKind, tokenize
+from freehold_devstack.snowflake.sql.variables import substitute
 from freehold_devstack.snowflake.statements.account_rename import parse_account_rename
 from freehold_devstack.snowflake.statements.alter import parse_alter, parse_comment
 from freehold_devstack.snowflake.statements.create import parse_create
@@ -33,10 +35,9 @@ from freehold_devstack.snowflake.statements.select import parse_select
 from freehold_devstack.snowflake.statements.session import parse_parameters, parse_transaction_control, parse_use
 from freehold_devstack.snowflake.statements.show import parse_show, parse_show_parameters
 from freehold_devstack.snowflake.statements.table_functions import is_from_function
+from freehold_devstack.snowflake.statements.variables import parse_set, parse_unset_variables
 
-_UNSUPPORTED_VERBS = frozenset(
-    phrases("CALL, COPY, DECLARE, DELETE, EXECUTE, EXPLAIN, GET, PUT, REMOVE, RM, SET, TRUNCATE, UNSET, UPDATE, WITH")
-)
+_UNSUPPORTED_VERBS = frozenset(phrases("CALL, DECLARE, DELETE, EXECUTE, EXPLAIN, GET, PUT, REMOVE, RM, TRUNCATE, WITH"))
 """Verbs of Snowflake statements that the emulator does not implement."""
 
 
@@ -101,7 +102,9 @@ def split_request(sql: str, count: int) -> list[StatementText]:
     return texts
 
 
-def parse(sql: str, types: TypeRegistry, *, fold_quoted: bool = False) -> Statement:
+def parse(
+    sql: str, types: TypeRegistry, *, fold_quoted: bool = False, variables: Mapping[str, str] | None = None
+) -> Statement:
     """Parse a request that must hold exactly one statement.
 
     Raises:
@@ -112,7 +115,7 @@ def parse(sql: str, types: TypeRegistry, *, fold_quoted: bool = False) -> Statem
         raise errors.empty_statement()
     if len(statements) > 1:
         raise errors.statement_count(len(statements), 1)
-    parser = Parser(statements[0], source=sql, fold_quoted=fold_quoted)
+    parser = Parser(substitute(statements[0], variables or {}), source=sql, fold_quoted=fold_quoted)
     statement = _parse_statement(parser, types)
     parser.expect_end()
     return statement
@@ -154,6 +157,7 @@ def _dispatch_select(parser: Parser, _types: TypeRegistry) -> Statement:
 _PARSERS: Mapping[str, Callable[[Parser, TypeRegistry], Statement]] = {
     "ALTER": _dispatch_alter,
     "COMMENT": parse_comment,
+    "COPY": parse_copy,
     "CREATE": lambda parser, types: parse_create_index(parser) or parse_create(parser, types),
     "DESC": parse_describe,
     "DESCRIBE": parse_describe,
@@ -165,8 +169,11 @@ _PARSERS: Mapping[str, Callable[[Parser, TypeRegistry], Statement]] = {
     "MERGE": parse_merge,
     "REVOKE": parse_revoke,
     "SELECT": _dispatch_select,
+    "SET": parse_set,
     "SHOW": _dispatch_show,
     "UNDROP": parse_undrop,
+    "UNSET": parse_unset_variables,
+    "UPDATE": parse_update,
     "USE": parse_use,
     **{verb: partial(parse_transaction_control, verb) for verb in ("BEGIN", "COMMIT", "ROLLBACK")},
 }
@@ -183,9 +190,9 @@ def _parse_statement(parser: Parser, types: TypeRegistry) -> Statement:
 
 
 def parse_in_session(context: Context, sql: str) -> Statement:
-    """Like `parse`, using the session's parameters."""
+    """Like `parse`, using the session's parameters and variables."""
     fold_quoted = bool(context.session_parameter("QUOTED_IDENTIFIERS_IGNORE_CASE").value)
-    return parse(sql, context.types, fold_quoted=fold_quoted)
+    return parse(sql, context.types, fold_quoted=fold_quoted, variables=context.session.variables)
 
 
 def execute(sql: str, context: Context) -> ResultSet:

@@ -18,7 +18,20 @@ MULTI_STATEMENT = StatementForm("SEVERAL STATEMENTS")
 """Form of a multi-statement request. Each of its statements also has its own entry."""
 
 _READ_VERBS = frozenset(
-    {"BEGIN", "COMMIT", "DESC", "DESCRIBE", "LIST", "ROLLBACK", "SELECT", "SHOW", "USE", MULTI_STATEMENT.verb}
+    {
+        "BEGIN",
+        "COMMIT",
+        "DESC",
+        "DESCRIBE",
+        "LIST",
+        "ROLLBACK",
+        "SELECT",
+        "SET",
+        "SHOW",
+        "UNSET",
+        "USE",
+        MULTI_STATEMENT.verb,
+    }
 )
 """Verbs of statements that do not change the account."""
 

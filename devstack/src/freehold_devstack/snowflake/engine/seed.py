@@ -192,6 +192,8 @@ class SeedAccount(_SeedPolicies):
     """The images in the image registry, as /<database>/<schema>/<repository>/<image>:<tag> in lowercase."""
     create_or_alter_renews: bool = False
     """Whether CREATE OR ALTER gives a view, function or procedure a new created_on. Snowflake does not document it."""
+    default_warehouse_type: Literal["STANDARD", "ADAPTIVE"] = "STANDARD"
+    """The type of a warehouse that is created without one. Snowflake is changing it to ADAPTIVE."""
     hints: bool = True
     """Whether errors name the missing privilege."""
     grant_row_limit: int | None = Field(default=None, ge=1)
@@ -240,6 +242,7 @@ class SeedAccount(_SeedPolicies):
             create_or_alter_renews=self.create_or_alter_renews,
             startup_seconds=self.startup_seconds,
             images=tuple(self.images),
+            default_warehouse_type=self.default_warehouse_type,
             hints=self.hints,
             grant_row_limit=self.grant_row_limit,
         )

@@ -249,12 +249,9 @@ class Parser:
         """Parse one identifier, applying the session's case folding.
 
         Raises:
-            SqlError: 001003 for a reserved word or an empty name, 999999 for a name that is too long or contains NUL,
-                000002 for IDENTIFIER().
+            SqlError: 001003 for a reserved word or an empty name, 999999 for a name that is too long or contains NUL.
         """
         token = self.token
-        if self.at("IDENTIFIER", "(") and self._tokens[self._next + 2].kind in {TokenKind.STRING, TokenKind.VARIABLE}:
-            raise errors.unsupported("IDENTIFIER()")
         if token.kind is TokenKind.WORD and token.value not in _RESERVED:
             name = token.value
         elif token.kind is TokenKind.QUOTED and token.value:
@@ -312,7 +309,7 @@ class Parser:
     def slice(self, first: Token, end: Token | None = None) -> str:
         """Return the source from `first` through the last token before `end`, which defaults to the next token."""
         last = self._tokens[(self._next if end is None else self._tokens.index(end)) - 1]
-        return self._source[first.start : last.start + len(last.text)]
+        return self._source[first.start : last.end]
 
     def rest(self) -> str:
         """Consume the rest of the statement and return its source text."""

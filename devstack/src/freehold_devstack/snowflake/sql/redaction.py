@@ -39,8 +39,11 @@ _SECRET_ASSIGNMENT = re.compile(
     rf'\b({_NAMES})("?{_GAP}=>?{_GAP})(?:{_STRING}|{_BARE})|\b(?!{_OBJECT_NAME})({_NAMES})({_GAP}){_STRING}',
     re.IGNORECASE | re.DOTALL,
 )
+_PASSWORD_VARIABLE = re.compile(rf"\b(SET\s+\w+PASSWORD\s*=\s*){_STRING}", re.IGNORECASE | re.DOTALL)
+"""A session variable such as `user_password`, as in the setup scripts of loaders."""
 
 
 def redact(sql: str) -> str:
     """Replace the values of secret properties with `***`. This also works for statements that cannot be parsed."""
+    sql = _PASSWORD_VARIABLE.sub(rf"\1'{REDACTED}'", sql)
     return _SECRET_ASSIGNMENT.sub(rf"\1\2\3\4'{REDACTED}'", sql)

@@ -28,6 +28,7 @@ class Token(NamedTuple):
         line, position: Location of the first character. As in Snowflake, lines start at 1 and positions at 0.
         start: Offset of the first character in the source.
         keyword: The value of a word or operator, for matching by the parser. Empty for other tokens.
+        replaced_until: For a substituted token, the end of the source text that it replaces. Otherwise 0.
     """
 
     kind: TokenKind
@@ -37,6 +38,12 @@ class Token(NamedTuple):
     position: int
     start: int
     keyword: str = ""
+    replaced_until: int = 0
+
+    @property
+    def end(self) -> int:
+        """The offset after the last character in the source."""
+        return self.replaced_until or self.start + len(self.text)
 
 
 _LEXEMES = re.compile(

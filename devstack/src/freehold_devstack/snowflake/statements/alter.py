@@ -113,12 +113,30 @@ class AlterStatement:
         return self.target.lookup(context, "ALTER")
 
 
+@dataclass(frozen=True)
+class AlterCurrentUser:
+    """ALTER USER SET without a name, which changes the session's user."""
+
+    user_type: ObjectType
+    change: AlterChange
+
+    @property
+    def form(self) -> StatementForm:
+        return StatementForm("ALTER", "USER", (), self.change.words)
+
+    def execute(self, context: Context) -> ResultSet:
+        target = ObjectTarget(self.user_type, (context.user_name or "",))
+        return AlterStatement(target, if_exists=False, change=self.change).execute(context)
+
+
 # --- Parsing ---
 
 
 def parse_alter(parser: Parser, types: TypeRegistry) -> Statement:
     object_type = parse_type(parser, types)
     if_exists = parser.accept("IF", "EXISTS")
+    if object_type.kind == "USER" and parser.at("SET"):
+        return AlterCurrentUser(object_type, _parse_change(parser, object_type, types))
     target = parse_target(parser, object_type, types)
     object_type = target.object_type
     return AlterStatement(target, if_exists, _parse_change(parser, object_type, types))

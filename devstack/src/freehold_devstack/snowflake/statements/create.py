@@ -238,13 +238,16 @@ class CreateStatement:
     def _apply_grants(
         self, context: Context, original: CatalogObject | None, created: CatalogObject, *, replaced: bool
     ) -> CatalogObject:
-        """Copy the grants of the replaced or source object, or else apply future grants, which may change the owner."""
+        """Copy the grants of the replaced or source object, or else apply future grants, which may change the owner.
+
+        dbt creates each view with OR REPLACE and COPY GRANTS. A new one has nothing to copy, and gets future grants.
+        """
         should_copy = self.definition.copy_grants
         if should_copy is None:
             should_copy = self.object_type.copies_grants and replaced and context.bundle_enabled(COPY_GRANTS_BUNDLE)
-        if not should_copy:
+        if not should_copy or original is None:
             return apply(context, created)
-        for grant in [] if original is None else context.catalog.grants_on(original):
+        for grant in context.catalog.grants_on(original):
             # A copy has the time of the CREATE ("COPY GRANTS" in the reference of CREATE TABLE).
             context.catalog.grant(replace(grant, on=created.id, created_on=context.now))
         return created
@@ -356,11 +359,8 @@ def _parse_clause(parser: Parser, object_type: ObjectType) -> CreateDefinition:
     if parser.at("WITH") or parser.at("TAG"):
         raise parser.unexpected()
     name, value = parse_assignment(parser)
-    if (
-        name in object_type.comma_separated
-        and parser.accept(",")
-        and parser.token.text.upper() not in object_type.comma_separated
-    ):
+    separated = object_type.settings if object_type.comma_separated is None else object_type.comma_separated
+    if name in separated and parser.accept(",") and parser.token.text.upper() not in separated:
         raise parser.unexpected()
     return CreateDefinition(values={} if reset_by_null(object_type, {name: value}) else {name: value})
 

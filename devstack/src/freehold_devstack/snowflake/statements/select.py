@@ -113,7 +113,7 @@ def _parse_items(parser: Parser) -> SelectStatement:
 def _parse_item(parser: Parser) -> SelectItem:
     """Parse an expression and its alias. Without an alias, the column name is the uppercase source text."""
     first = parser.token
-    expression = _parse_expression(parser)
+    expression = parse_scalar(parser)
     source = parser.slice(first).upper()
     aliased = parser.accept("AS") or not (parser.at_end() or parser.at(",") or parser.at("FROM"))
     if not aliased:
@@ -121,7 +121,25 @@ def _parse_item(parser: Parser) -> SelectItem:
     return SelectItem(parser.word() if parser.token.keyword in _RESERVED_IN_SHOW else parser.identifier(), expression)
 
 
-def _parse_expression(parser: Parser) -> SelectExpression:
+def parse_scalar(parser: Parser) -> SelectExpression:
+    """Parse an expression of literals, casts, functions and `||`."""
+    operands = [_parse_cast(parser)]
+    while parser.accept("||"):
+        operands.append(_parse_cast(parser))
+    return operands[0] if len(operands) == 1 else _concatenation(operands)
+
+
+def _concatenation(operands: Sequence[SelectExpression]) -> SelectExpression:
+    strings = [operand.cast(data_type("VARCHAR")) for operand in operands]
+
+    def joined(context: Context) -> Cell:
+        values = [string.value(context) for string in strings]
+        return None if None in values else "".join(map(str, values))
+
+    return SelectExpression(data_type("VARCHAR"), joined, any(operand.has_side_effects for operand in operands))
+
+
+def _parse_cast(parser: Parser) -> SelectExpression:
     expression = _parse_primary(parser)
     while parser.accept("::"):
         expression = expression.cast(parse_data_type(parser))
@@ -139,8 +157,13 @@ def _parse_primary(parser: Parser) -> SelectExpression:
     if parser.at("[") or parser.at("{"):
         kind = "ARRAY" if parser.at("[") else "OBJECT"
         return _constant(kind, format_json(_parse_structure(parser)))
+    if parser.accept("("):
+        parser.accept("SELECT")
+        inner = parse_scalar(parser)
+        parser.expect(")")
+        return inner
     if parser.accept("CAST", "("):
-        operand = _parse_expression(parser)
+        operand = parse_scalar(parser)
         parser.expect("AS")
         target = parse_data_type(parser)
         parser.expect(")")
@@ -207,7 +230,7 @@ def _parse_arguments(parser: Parser, function: ScalarFunction, first: Token) -> 
     while not parser.at(")"):
         if arguments:
             parser.expect(",")
-        arguments.append(_parse_expression(parser))
+        arguments.append(parse_scalar(parser))
     parser.expect(")")
     expected = min(max(len(arguments), function.min_args), function.max_args)
     if len(arguments) != expected:

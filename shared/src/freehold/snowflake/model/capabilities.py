@@ -487,6 +487,7 @@ class CreateOptions(Part, Generic[S_contra]):
         before_elements: Text that precedes the parentheses after the name, such as `LINKED_CATALOG =`.
         after_name: Keywords that always precede the properties, such as `LANGUAGE PYTHON`.
         before_properties: Keywords that precede the properties if there are any, such as `WITH`.
+        completed: Returns the spec with the values that CREATE always sends, because accounts differ in their defaults.
         post_create: Returns steps to run right after CREATE. They are not retried in a later reconcile.
         initial_row: SHOW columns of a new object, as needed to plan the fields that CREATE cannot set.
         initial_values: The canonical value that each field has right after CREATE, if the SHOW row cannot give it or
@@ -501,6 +502,7 @@ class CreateOptions(Part, Generic[S_contra]):
     before_elements: str = ""
     after_name: str = ""
     before_properties: str = ""
+    completed: Callable[[S_contra], Any] = lambda spec: spec
     post_create: Callable[[Target, S_contra], tuple[Step, ...]] | None = None
     initial_row: Row = field(default_factory=dict)
     initial_values: Mapping[str, object] = field(default_factory=dict)
@@ -558,6 +560,7 @@ class AlterOptions(Part, Generic[S_contra]):
         inapplicable: Returns the fields that an object with this spec does not have. Snowflake removes them itself and
             rejects their reset. Also returns a field whose reset would undo another field of the spec, or that the
             spec leaves to others.
+        conflict: Returns the cause and the remedy if the observed object cannot take the diffs, and otherwise None.
         needs_create_or_alter: Returns True if only CREATE OR ALTER corrects a diff of a field that ALTER can otherwise
             change. It receives the spec and the diff.
         rewrite: Reorders or replaces the planned steps. It receives the object, its observation, the diffs and the
@@ -576,6 +579,7 @@ class AlterOptions(Part, Generic[S_contra]):
     set_together: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     discriminator: str = ""
     inapplicable: Callable[[S_contra], Collection[str]] = lambda _spec: ()
+    conflict: Callable[[Observation, Sequence[FieldDiff]], tuple[str, str] | None] = lambda _observation, _diffs: None
     needs_create_or_alter: Callable[[S_contra, FieldDiff], bool] | None = None
     rewrite: StepRewriter | None = None
     before_create_or_alter: StepRewriter | None = None

@@ -809,6 +809,7 @@ class ObjectKind(_TypedKind[S]):
         return self._build_definition("CREATE OR REPLACE", target, spec, or_alter=False)
 
     def _build_definition(self, verb: str, target: Target, spec: Any, *, or_alter: bool) -> Sql:
+        spec = self.create.completed(spec)
         clauses: dict[ClausePosition, list[Sql]] = {position: [] for position in ClausePosition}
         if modifier := self.create.modifier(spec):
             clauses[ClausePosition.BEFORE_TYPE].append(modifier)

@@ -177,6 +177,9 @@ def _decide_owned(subject: ReconcileInput, observed: Observation) -> Update | Re
     spec_changes = _spec_changes_among(subject, diffs)
     if blocked := _block_role_conflict(subject, observed, spec_changes, diffs):
         return blocked
+    only_detects = subject.spec.management_policies.drift_policy == "detect-only"
+    if blocked := _block_diffs(subject, observed, spec_changes if only_detects else diffs):
+        return blocked
 
     health_error = health.message if isinstance(health, Broken) else None
     unsafe_spec_changes = _unsafe_diffs(spec_changes)
@@ -269,6 +272,15 @@ def _with_exposures(subject: ReconcileInput, diffs: tuple[FieldDiff, ...]) -> tu
         else:
             marked.append(difference)
     return tuple(marked)
+
+
+def _block_diffs(subject: ReconcileInput, observed: Observation, diffs: tuple[FieldDiff, ...]) -> Blocked | None:
+    """Block an update that the object cannot take, such as a size for an adaptive warehouse."""
+    conflict = subject.kind.alter.conflict(observed, diffs)
+    if conflict is None:
+        return None
+    cause, remedy = conflict
+    return Blocked(Reason.IMMUTABLE_FIELD, f"{subject} {cause}", remedy=remedy)
 
 
 def _block_role_conflict(

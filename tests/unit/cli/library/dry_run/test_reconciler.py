@@ -30,7 +30,7 @@ def request_recreation(env: ReconcilerEnv) -> None:
     ("change", "kind", "plan"),
     [
         (change_comment, "Database", ["ALTER DATABASE \"W\" SET COMMENT = 'new'"]),
-        (drop_object, "Warehouse", ["CREATE WAREHOUSE \"W\" COMMENT = 'ours'"]),
+        (drop_object, "Warehouse", ["CREATE WAREHOUSE \"W\" WAREHOUSE_TYPE = 'STANDARD' COMMENT = 'ours'"]),
         (request_recreation, "Database", ["CREATE OR REPLACE TRANSIENT DATABASE \"W\" COMMENT = 'ours'"]),
     ],
 )

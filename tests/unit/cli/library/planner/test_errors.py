@@ -202,7 +202,9 @@ items:
 
 
 def test_key_may_override_a_merged_one() -> None:
-    assert 'CREATE WAREHOUSE "B" AUTO_SUSPEND = 60' in plan("-f", "-", stdin=MERGED).stdout
+    assert (
+        "CREATE WAREHOUSE \"B\" WAREHOUSE_TYPE = 'STANDARD' AUTO_SUSPEND = 60" in plan("-f", "-", stdin=MERGED).stdout
+    )
 
 
 def test_merged_field_has_the_line_of_its_anchor() -> None:

@@ -95,7 +95,7 @@ def create_owned(
 def test_missing_object_is_created(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:
     (entry,), code = plan(cluster, tmp_path, manifest(comment="ours"))
     assert (entry["action"], entry["object"], code) == ("create", 'warehouse "W"', 2)
-    assert entry["statements"] == ["CREATE WAREHOUSE \"W\" COMMENT = 'ours'"]
+    assert entry["statements"] == ["CREATE WAREHOUSE \"W\" WAREHOUSE_TYPE = 'STANDARD' COMMENT = 'ours'"]
     assert not account.sent
 
 
@@ -248,7 +248,10 @@ def test_markdown_output_contains_statements(cluster: CliCluster, tmp_path: Path
     result = cluster.run("plan", "-f", str(file), "--output=markdown")
     assert result.stdout.startswith("### Freehold plan: 1 to create")
     assert "````sql" in result.stdout
-    assert "CREATE WAREHOUSE \"W\" COMMENT = 'a | ```' ENABLE_QUERY_ACCELERATION = FALSE;" in result.stdout
+    assert (
+        "CREATE WAREHOUSE \"W\" WAREHOUSE_TYPE = 'STANDARD' COMMENT = 'a | ```' ENABLE_QUERY_ACCELERATION = FALSE;"
+        in result.stdout
+    )
 
 
 def test_text_output_shows_diff_and_statements(cluster: CliCluster, account: MemorySnowflake, tmp_path: Path) -> None:

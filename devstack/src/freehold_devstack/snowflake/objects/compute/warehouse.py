@@ -280,6 +280,11 @@ def _attached_tables(warehouse: CatalogObject) -> set[Name]:
 def normalize_warehouse(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Apply the defaults of the warehouse's type and reject invalid combinations."""
     properties = dict(draft.properties)
+    if properties["WAREHOUSE_TYPE"] is None:
+        properties["WAREHOUSE_TYPE"] = context.identity.default_warehouse_type
+        # CREATE then ignores a size and auto-suspend, which it refuses beside an explicit ADAPTIVE.
+        if properties["WAREHOUSE_TYPE"] == ADAPTIVE:
+            given -= UNSUPPORTED_SETTINGS[ADAPTIVE]
     kind = str(properties["WAREHOUSE_TYPE"])
     old = context.catalog.get(draft.id)
     if old is not None:
@@ -501,7 +506,7 @@ TYPE = ObjectType(
     modifiers=tuple(Clause(kind, "WAREHOUSE_TYPE", kind) for kind in (ADAPTIVE, INTERACTIVE)),
     clauses=(CustomClause(TABLES, parse_tables), CustomClause("WITH", _parse_with)),
     properties=(
-        ObjectProperty("WAREHOUSE_TYPE", choice(STANDARD, SNOWPARK, ADAPTIVE, INTERACTIVE), STANDARD, unset=STANDARD),
+        ObjectProperty("WAREHOUSE_TYPE", choice(STANDARD, SNOWPARK, ADAPTIVE, INTERACTIVE)),
         ObjectProperty("WAREHOUSE_SIZE", Choice(WAREHOUSE_SIZES), unset=UNSET_FORBIDDEN),
         ObjectProperty("WAIT_FOR_COMPLETION", Boolean(), unset=UNSET_FORBIDDEN, only="ALTER"),
         ObjectProperty("MAX_CLUSTER_COUNT", Integer(1, 300), 1, unset=1, feature=MULTI_CLUSTER),
@@ -550,6 +555,7 @@ TYPE = ObjectType(
         AlterAction("ADD TABLES", lambda parser: attach_tables(parser, adding=True), MANAGE_ATTACHED_TABLES),
         AlterAction("DROP TABLES", lambda parser: attach_tables(parser, adding=False), MANAGE_ATTACHED_TABLES),
     ),
+    comma_separated=None,
     or_alter=True,
     show=ShowGrammar(_COLUMNS, limit=True, truncates=True, privileges=True, in_account=True),
     describe=_describe,

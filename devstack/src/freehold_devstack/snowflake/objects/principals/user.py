@@ -539,6 +539,7 @@ def _parse_delegation(preposition: str, parser: Parser) -> AlterHandler:
 TYPE = ObjectType(
     kind="USER",
     plural="USERS",
+    comma_separated=None,
     clauses=(CustomClause("ALLOWED_INTERFACES", unsupported_syntax("ALLOWED_INTERFACES")),),
     properties=(
         ObjectProperty("PASSWORD", TextOrWord()),

@@ -1,6 +1,6 @@
-"""INSERT and MERGE. They check names and privileges, and store nothing.
+"""INSERT, UPDATE and MERGE. They check names and privileges, and store nothing.
 
-https://docs.snowflake.com/en/sql-reference/sql/insert, merge
+https://docs.snowflake.com/en/sql-reference/sql/insert, update, merge
 """
 
 from collections.abc import Sequence
@@ -20,7 +20,7 @@ _WRITABLE_KINDS = ("TABLE", "ICEBERG TABLE")
 
 @dataclass(frozen=True)
 class RowChange:
-    """An INSERT, or one WHEN clause of a MERGE.
+    """An INSERT, an UPDATE, or one WHEN clause of a MERGE.
 
     Attributes:
         privilege: INSERT, UPDATE or DELETE.
@@ -54,7 +54,7 @@ class RowChange:
 
 @dataclass(frozen=True)
 class ChangeRows:
-    """INSERT or MERGE, which always reports 0 rows."""
+    """INSERT, UPDATE or MERGE, which always reports 0 rows."""
 
     verb: str
     table: Name
@@ -96,6 +96,25 @@ def _parse_columns(parser: Parser) -> list[str]:
     if not parser.at("(") or parser.at("(", "SELECT") or parser.at("(", "WITH"):
         return []
     return parser.parenthesized_list_of(parser.identifier)
+
+
+def parse_update(parser: Parser, _types: TypeRegistry) -> Statement:
+    """Parse `<table> SET <column> = <value>, … [WHERE <condition>]`. It is checked as a query of the table."""
+    first, table = parser.token, parser.name(parts=3)
+    target = parser.slice(first)
+    if not parser.accept("SET"):
+        raise errors.unsupported("UPDATE with an alias")
+    columns, values = [], []
+    while not columns or parser.accept(","):
+        columns.append(parser.identifier())
+        parser.expect("=")
+        values.append(parser.expression("WHERE", "FROM"))
+    if parser.at("FROM"):
+        raise errors.unsupported("UPDATE with FROM")
+    condition = parser.rest() if parser.accept("WHERE") else "TRUE"
+    text = f"SELECT {', '.join(values)} FROM {target} WHERE {condition}"  # noqa: S608 - only parsed
+    change = RowChange("UPDATE", columns, parse_query(text, fold_quoted=parser.fold_quoted))
+    return ChangeRows("UPDATE", table, [change])
 
 
 def parse_merge(parser: Parser, _types: TypeRegistry) -> Statement:

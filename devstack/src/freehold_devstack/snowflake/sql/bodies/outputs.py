@@ -71,7 +71,7 @@ def _ungrouped_columns(scope: Scope, nodes: Iterable[exp.Expr], grouped: frozens
             continue
         if isinstance(node, exp.Column):
             yield from (node,) if node.table in scope.sources else ()
-        elif not isinstance(node, exp.AggFunc) or _is_windowed(node):
+        elif not isinstance(node, exp.AggFunc | exp.WithinGroup) or _is_windowed(node):
             yield from _ungrouped_columns(scope, node.iter_expressions(), grouped)
 
 

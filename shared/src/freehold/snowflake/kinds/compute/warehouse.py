@@ -292,8 +292,8 @@ class WarehouseSpec(RenamableSpec, ObjectSpec):
         decides="cost",
         risk=COST.when(is_not("STANDARD"), "which has another price"),
     )
-    """Type of the warehouse. Changing it briefly suspends the warehouse. It cannot be changed in place to or from
-    INTERACTIVE.
+    """Type of the warehouse. Without it, a new warehouse is STANDARD in every account, and an existing one keeps its
+    type. Changing it briefly suspends the warehouse. It cannot be changed in place to or from INTERACTIVE.
     """
     warehouse_size: Size | None = prop(
         "WAREHOUSE_SIZE", show="size", codec=SIZE, reset=KEEP, decides="cost", risk=SIZE_RISK
@@ -450,6 +450,29 @@ def _changes_type(diffs: Sequence[FieldDiff]) -> bool:
     return old != new and ADAPTIVE not in (old, new)
 
 
+def _with_type(spec: WarehouseSpec) -> WarehouseSpec:
+    """Return the spec with a type. An account that defaults to ADAPTIVE would ignore the size and the auto-suspend."""
+    return spec if spec.warehouse_type else spec.model_copy(update={"warehouse_type": "STANDARD"})
+
+
+def _type_conflict(observation: Observation, diffs: Sequence[FieldDiff]) -> tuple[str, str] | None:
+    """Return the cause and remedy if the warehouse keeps a type that lacks a field to set, as ADAPTIVE lacks a size."""
+    type_ = str(observation.row.get("type"))
+    declared = {each.name for each in diffs if not each.reset}
+    unsupported = ", ".join(f"spec.{name}" for name in _unsupported_fields(type_) if name in declared)
+    if not unsupported or any(each.name == "warehouseType" for each in diffs):
+        return None
+    conversion = "" if type_ == INTERACTIVE else " To convert it, set spec.warehouseType to STANDARD."
+    return (
+        f"has the type {type_}, which does not support {unsupported}.",
+        f"To keep it, set spec.warehouseType to {type_} and remove those fields.{conversion}",
+    )
+
+
+def _unsupported_fields(type_: str) -> tuple[str, ...]:
+    return _NOT_INTERACTIVE if type_ == INTERACTIVE else INAPPLICABLE_FIELDS.get(type_, ())
+
+
 def _warnings(spec: WarehouseSpec) -> Iterator[str]:
     size, constraint = spec.warehouse_size or "MEDIUM", spec.resource_constraint or DEFAULT_CONSTRAINT
     if spec.warehouse_type == SNOWPARK and rank(size) < rank(MIN_SIZE_BY_CONSTRAINT[constraint]):
@@ -497,8 +520,7 @@ _IS_COSTLY = Direction(
 
 
 def _imported(observation: Observation, values: Mapping[str, Any]) -> Mapping[str, object]:
-    type_ = values.get("warehouseType", "STANDARD")
-    omitted = _NOT_INTERACTIVE if type_ == INTERACTIVE else INAPPLICABLE_FIELDS.get(type_, ())
+    omitted = _unsupported_fields(values.get("warehouseType", "STANDARD"))
     if "max_cluster_count" not in observation.row:  # Standard Edition
         omitted += _ENTERPRISE_ONLY
     return dict.fromkeys(omitted)
@@ -569,7 +591,8 @@ WAREHOUSE = ObjectKind(
         }
     ),
     create=CreateOptions(
-        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None
+        modifier=lambda spec: sql.keywords(INTERACTIVE) if spec.warehouse_type == INTERACTIVE else None,
+        completed=_with_type,
     ),
     alter=AlterOptions(
         separator=" ",
@@ -577,6 +600,7 @@ WAREHOUSE = ObjectKind(
         # A type change resets size and constraint to new defaults. A larger size may allow fewer clusters.
         set_together={"warehouseType": ("warehouseSize", "resourceConstraint"), "warehouseSize": ("maxClusterCount",)},
         inapplicable=lambda spec: INAPPLICABLE_FIELDS.get(spec.warehouse_type or "STANDARD", ()),
+        conflict=_type_conflict,
     ),
     suspension=Suspension(
         is_running=lambda observation: observation.row.get("state") != "SUSPENDED",

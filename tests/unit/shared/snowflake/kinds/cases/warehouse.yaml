@@ -8,10 +8,10 @@ requires_recreation:
 cases:
 - case: create with only a name
   spec: {name: WH}
-  create: CREATE WAREHOUSE "WH"
+  create: CREATE WAREHOUSE "WH" WAREHOUSE_TYPE = 'STANDARD'
 - case: properties follow declaration order
   spec: {name: WH, warehouseSize: LARGE, autoSuspend: 60, initiallySuspended: true}
-  create: CREATE WAREHOUSE "WH" WAREHOUSE_SIZE = 'LARGE' AUTO_SUSPEND = 60 INITIALLY_SUSPENDED = TRUE
+  create: CREATE WAREHOUSE "WH" WAREHOUSE_TYPE = 'STANDARD' WAREHOUSE_SIZE = 'LARGE' AUTO_SUSPEND = 60 INITIALLY_SUSPENDED = TRUE
 - case: create a Snowpark-optimized warehouse with constraint, monitor and timeout
   spec: {name: SP, warehouseType: SNOWPARK-OPTIMIZED, warehouseSize: MEDIUM, resourceConstraint: MEMORY_1X, resourceMonitor: RM, statementTimeoutInSeconds: 60}
   create: CREATE WAREHOUSE "SP" WAREHOUSE_TYPE = 'SNOWPARK-OPTIMIZED' WAREHOUSE_SIZE = 'MEDIUM' RESOURCE_MONITOR = "RM" RESOURCE_CONSTRAINT = 'MEMORY_1X' STATEMENT_TIMEOUT_IN_SECONDS = 60
@@ -26,7 +26,7 @@ cases:
   create: CREATE WAREHOUSE "AW" WAREHOUSE_TYPE = 'ADAPTIVE' MAX_QUERY_PERFORMANCE_LEVEL = 'LARGE' QUERY_THROUGHPUT_MULTIPLIER = 2
 - case: name and comment are escaped
   spec: {name: 'a"; DROP DATABASE "X', comment: "it's \\ 'x'; --"}
-  create: CREATE WAREHOUSE "a""; DROP DATABASE ""X" COMMENT = 'it''s \\ ''x''; --'
+  create: CREATE WAREHOUSE "a""; DROP DATABASE ""X" WAREHOUSE_TYPE = 'STANDARD' COMMENT = 'it''s \\ ''x''; --'
 - case: removed autoSuspend is set to 600 because UNSET means never
   spec: {name: WH, warehouseSize: XLARGE}
   tracked: [warehouseSize, autoSuspend, comment]

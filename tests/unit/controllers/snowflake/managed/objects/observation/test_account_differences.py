@@ -59,3 +59,56 @@ async def test_snowpark_warehouse_with_query_acceleration_disabled_converges() -
 
     assert len(await rig.reconcile(key, key)) == 1
     assert rig.sync_error(key) == ""
+
+
+SIZED = {"name": "W", "warehouseSize": "SMALL", "autoSuspend": 60}
+
+
+def warehouse_of(rig: ReconcilerRig) -> tuple[object, ...]:
+    (row,) = rig.sql("SHOW WAREHOUSES", "R")
+    return row["type"], row["size"], row["auto_suspend"]
+
+
+@pytest.mark.parametrize("create_or_alter", [False, True])
+async def test_warehouse_without_a_type_is_standard_where_the_default_is_adaptive(create_or_alter: bool) -> None:
+    rig = new_rig(default_warehouse_type="ADAPTIVE")
+    spec = {**SIZED, "managementPolicies": {"createOrAlter": create_or_alter}}
+    key = rig.apply("Warehouse", "w", spec)
+    await rig.reconcile(key, key)
+    rig.apply("Warehouse", "w", {**spec, "autoSuspend": 120})
+    await rig.reconcile(key, key)
+
+    assert (rig.sync_error(key), warehouse_of(rig)) == ("", ("STANDARD", "Small", 120))
+
+
+@pytest.mark.parametrize("create_or_alter", [False, True])
+@pytest.mark.parametrize(
+    ("type_", "fields"), [("ADAPTIVE", {"warehouseSize": "SMALL"}), ("SNOWPARK-OPTIMIZED", {"generation": "2"})]
+)
+async def test_field_of_another_type_names_the_type_and_converts_nothing(
+    type_: str, fields: dict[str, str], create_or_alter: bool
+) -> None:
+    rig = new_rig(f"CREATE WAREHOUSE W WAREHOUSE_TYPE = '{type_}'")
+    spec = {"name": "W", "managementPolicies": {"adoptionPolicy": "adopt", "createOrAlter": create_or_alter}}
+    key = rig.apply("Warehouse", "w", {**spec, **fields})
+
+    assert await rig.reconcile(key, key) == []
+    assert f"has the type {type_}, which does not support spec.{next(iter(fields))}" in rig.sync_error(key)
+
+    rig.apply("Warehouse", "w", {**spec, "comment": "kept"})
+    await rig.reconcile(key, key)
+    assert (rig.sync_error(key), warehouse_of(rig)[0]) == ("", type_)
+
+
+async def test_warehouse_that_became_adaptive_is_converted_only_by_its_spec() -> None:
+    rig = new_rig()
+    key = rig.apply("Warehouse", "w", SIZED)
+    await rig.reconcile(key, key)
+    rig.sql("ALTER WAREHOUSE W SET WAREHOUSE_TYPE = ADAPTIVE", "R")
+
+    assert await rig.reconcile(key, key) == []
+    assert "has the type ADAPTIVE" in rig.sync_error(key)
+
+    rig.apply("Warehouse", "w", {**SIZED, "warehouseType": "STANDARD"})
+    await rig.reconcile(key, key)
+    assert (rig.sync_error(key), warehouse_of(rig)) == ("", ("STANDARD", "Small", 60))

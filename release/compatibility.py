@@ -7,11 +7,10 @@ from pathlib import Path
 import typer
 
 from release import REPOSITORY, checkout, interfaces
+from release.changelog import BREAKING, STEP, form_errors, upgrade_entries
 from release.narrowing import Break
 from release.releases import Release, read_releases
 
-STEP = "Upgrade step:"
-"""Starts the upgrade step in an entry of the changelog."""
 ALL_KINDS = "all kinds"
 """Replaces the names of the kinds in an entry about a field that many of them have."""
 
@@ -20,7 +19,7 @@ def check(root: Path, release: Release) -> str:
     """Compare a checkout with a release, and return the result as a message.
 
     Raises:
-        SystemExit: The release cannot be read, a level has changed, or the changelog lacks a break or its step.
+        SystemExit: The release cannot be read, a level has changed, or the changelog lacks a break, a step or its form.
     """
     with tempfile.TemporaryDirectory() as folder:
         try:
@@ -29,7 +28,8 @@ def check(root: Path, release: Release) -> str:
             raise SystemExit(str(error)) from error
         changed_levels = list(interfaces.level_changes(released, root))
         breaks = list(interfaces.breaks(released, root))
-    entries = upgrade_entries((root / "CHANGELOG.md").read_text(), release)
+    changelog = (root / "CHANGELOG.md").read_text()
+    entries = upgrade_entries(changelog, release.version)
     unnamed = [change for change in breaks if not any(is_named(change, entry) for entry in entries)]
     problems = []
     if changed_levels:
@@ -39,21 +39,12 @@ def check(root: Path, release: Release) -> str:
         problems += (f"{change} (name {_format_names(change)})" for change in unnamed)
         problems.append(
             f"These changes can break users of {release.version} ({release.short_commit}). Undo them, or give each an "
-            f"entry in CHANGELOG.md with those names, followed by {STEP!r} and the step."
+            f"entry under {BREAKING!r} in CHANGELOG.md with those names, followed by {STEP!r} and the step."
         )
+    problems += form_errors(changelog)
     if problems:
         raise SystemExit("\n".join(problems))
     return f"Compatible with {release.version} ({release.short_commit}). Breaks named in CHANGELOG.md: {len(breaks)}."
-
-
-def upgrade_entries(changelog: str, release: Release) -> list[str]:
-    """Return the list items above the section of a release that have an upgrade step.
-
-    An older entry does not count: a field that was restricted once must be named again if it is removed.
-    """
-    later = re.split(rf"^## {re.escape(release.version)}(?!\S)", changelog, flags=re.MULTILINE)[0]
-    entries = re.findall(r"^- .*(?:\n+ +.*)*", later, re.MULTILINE)
-    return [" ".join(entry.split()) for entry in entries if entry.partition(STEP)[2].strip()]
 
 
 def is_named(change: Break, entry: str) -> bool:

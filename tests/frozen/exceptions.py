@@ -1,4 +1,4 @@
-"""Everything that an upgrade from a frozen release changes. CHANGELOG.md has the upgrade step of each entry.
+"""Everything that an upgrade from a frozen release changes. CHANGELOG.md describes each entry.
 
 An entry is needed only for a deliberate change. If a test asks for one otherwise, correct the product.
 """

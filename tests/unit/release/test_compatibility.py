@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from release import REPOSITORY, compatibility, interfaces, narrowing
+from release.changelog import upgrade_entries
 from release.narrowing import Break
 from release.releases import Release
 
@@ -21,6 +22,7 @@ VALUES_SCHEMA = "charts/freehold/values.schema.json"
 ACTION = str(next(REPOSITORY.glob("actions/plan/action.y*ml")).relative_to(REPOSITORY))
 ANNOTATIONS = "shared/src/freehold/api/annotations.py"
 LEVELS = "shared/src/freehold/snowflake/grants/levels.py"
+NEXT = "## 0.3.0\n### Before you upgrade\n### Breaking changes\n"
 GUIDE = "docs/guides/example.md"
 REASONS, POSTGRES_REASONS, _ = interfaces.REASON_PAGES
 RULES = "x-kubernetes-validations"
@@ -207,18 +209,19 @@ def test_each_reason_that_an_alert_selects_is_compared() -> None:
 @pytest.mark.parametrize(
     ("changelog", "is_accepted"),
     [
-        ("## 0.3.0\n- Warehouse has no `size`.\n  Upgrade step: remove it.\n## 0.2.0\n", True),
-        ("## 0.3.0\n- `size` is gone from all kinds. Upgrade step: remove it.\n", True),
-        ("## 0.3.0\n- Warehouse has no `size`.\n- Another entry. Upgrade step: a step.\n", False),
-        ("## 0.3.0\n- Warehouse has no `size`. Upgrade step:\n", False),
-        ("## 0.3.0\n- Database has no `size`. Upgrade step: remove it.\n", False),
-        ("## 0.3.0\n- Warehouse has no `sizes`, of any size. Upgrade step: remove it.\n", False),
-        ("## 0.3.0\n## 0.2.0 (2027-01-05)\n- Warehouse has no `size`. Upgrade step: remove it.\n", False),
+        (f"{NEXT}- Warehouse has no `size`.\n  Upgrade step: remove it.\n## 0.2.0\n", True),
+        (f"{NEXT}- `size` is gone from all kinds. Upgrade step: remove it.\n", True),
+        (f"{NEXT}- Warehouse has no `size`.\n- Another entry. Upgrade step: a step.\n", False),
+        (f"{NEXT}- Warehouse has no `size`. Upgrade step:\n", False),
+        (f"{NEXT}- Database has no `size`. Upgrade step: remove it.\n", False),
+        (f"{NEXT}- Warehouse has no `sizes`, of any size. Upgrade step: remove it.\n", False),
+        (f"{NEXT}### Added\n- Warehouse has no `size`. Upgrade step: remove it.\n", False),
+        (f"{NEXT}## 0.2.0 (2027-01-05)\n### Breaking changes\n- Warehouse has no `size`. Upgrade step: none.\n", False),
     ],
 )
 def test_only_a_new_entry_with_the_names_and_a_step_accepts_a_break(changelog: str, *, is_accepted: bool) -> None:
     change = Break("Warehouse/v1alpha1.spec.size", "removed", ("size",), "Warehouse")
-    entries = compatibility.upgrade_entries(changelog, Release("a" * 40, "0.2.0", 2))
+    entries = upgrade_entries(changelog, "0.2.0")
     assert any(compatibility.is_named(change, entry) for entry in entries) is is_accepted
 
 
@@ -249,8 +252,11 @@ def test_removed_kind_fails_until_the_changelog_has_its_step(old: Path, released
     (old / WAREHOUSES).unlink()
     with pytest.raises(SystemExit, match=r"^Warehouse: removed \(name Warehouse\)\nThese changes .* of 0.2.0"):
         compatibility.check(old, released)
-    (old / "CHANGELOG.md").write_text("## 0.3.0\n\n- The kind Warehouse. Upgrade step: use a SQLStatement.\n")
+    (old / "CHANGELOG.md").write_text(f"{NEXT}- The kind Warehouse. Upgrade step: use a SQLStatement.\n")
     assert compatibility.check(old, released).endswith("Breaks named in CHANGELOG.md: 1.")
+    (old / "CHANGELOG.md").write_text("## 0.3.0\n### Breaking changes\n- Warehouse. Upgrade step: use another kind.\n")
+    with pytest.raises(SystemExit, match="the first heading must be"):
+        compatibility.check(old, released)
 
 
 @pytest.mark.slow
@@ -268,7 +274,7 @@ def test_changed_level_fails_despite_the_changelog(
     old: Path, released: Release, pattern: str, replacement: str, line: str
 ) -> None:
     edit(old / LEVELS, pattern, replacement)
-    (old / "CHANGELOG.md").write_text("- The levels `Read`, `Write` and `Operate`. Upgrade step: review them.\n")
+    (old / "CHANGELOG.md").write_text(f"{NEXT}- The levels `Read`, `Write` and `Operate`. Upgrade step: review them.\n")
     with pytest.raises(SystemExit, match=line):
         compatibility.check(old, released)
 

@@ -166,8 +166,8 @@ COMMITS = $(MODEL)/estate/test_model.py::test_commits_lose_no_data_and_leave_no_
 model: $(READY) ## Model test: 5,000 random sequences of edits, drift and faults (SEED=n repeats a run)
 	@echo SEED=$(SEED)
 	@export MODEL_RUNS=5000 MODEL_SEED=$(SEED) PYTEST_TIMEOUT=7200; \
-	$(BIN)/pytest $(MODEL) --ignore $(MODEL)/estate --ignore $(MODEL)/spellings -q & objects=$$!; \
-	$(BIN)/pytest $(MODEL)/spellings $(MODEL)/estate --deselect $(COMMITS) -q & spellings=$$!; \
+	$(BIN)/pytest $(MODEL) --ignore $(MODEL)/estate --ignore $(MODEL)/spellings --ignore $(MODEL)/apply -q & objects=$$!; \
+	$(BIN)/pytest $(MODEL)/spellings $(MODEL)/apply $(MODEL)/estate --deselect $(COMMITS) -q & spellings=$$!; \
 	$(BIN)/pytest $(COMMITS) -q -s; failed=$$?; \
 	wait $$objects || failed=1; wait $$spellings || failed=1; exit $$failed
 

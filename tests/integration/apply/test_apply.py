@@ -1,124 +1,14 @@
-"""`freehold apply` as a user runs it. Each test has a namespace, whose name is the prefix of its objects."""
+"""`freehold apply` as one user runs it."""
 
 from __future__ import annotations
 
-import itertools
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
-import pytest
 import yaml
 
 from freehold_cli.library.manifests.migration import build_component
-from freehold_devstack.base.processes import wait_until
-from freehold_devstack.cluster.controlplane import ControlPlane
-from tests.harness.processes.chart import install_without_pods, select_kinds
-from tests.harness.processes.controllers import run_snowflake_domains
-from tests.harness.processes.emulator import EmulatorProcess
-from tests.harness.tenants.fixtures import emulator
-from tests.harness.tenants.seed import PASSWORD
-from tests.harness.tenants.shell import shell
-from tests.harness.tenants.tenant import API, DEADLINE, Tenant
-
-__all__ = ["emulator"]
-
-KINDS = ("Database", "Schema", "Warehouse", "AccountRole", "RoleAccess", "AccountRoleAssignment", "User")
-PLATFORM = """\
-databases:
-  X_DB: {schemas: [MARTS]}
-roles:
-  X_ANALYST: {read: [X_DB.MARTS], groups: [X_GROUP]}
-  X_INTERN: {read: [X_DB.MARTS]}
-"""
-INTERN = "  X_INTERN: {read: [X_DB.MARTS]}\n"
-NUMBERS = itertools.count()
-
-
-@pytest.fixture(scope="module")
-def control_plane(emulator: EmulatorProcess, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ControlPlane]:
-    installed, disabled = select_kinds(*KINDS)
-    options = (disabled, f"--allowed-hosts={emulator.host}:{emulator.port}")
-    emulator.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE FREEHOLD")
-    with ControlPlane() as started:
-        install_without_pods(started, installed)
-        with run_snowflake_domains(started, tmp_path_factory.mktemp("freehold"), *options):
-            yield started
-
-
-@dataclass(frozen=True)
-class Repository:
-    """A platform repository. `X_` in a text becomes the prefix of the test."""
-
-    tenant: Tenant
-    folder: Path
-
-    def named(self, text: str) -> str:
-        return text.replace("X_", f"{self.tenant.namespace.upper()}_")
-
-    def write_platform(self, text: str) -> None:
-        (self.folder / "manifests").mkdir(parents=True, exist_ok=True)
-        (self.folder / "platform.yaml").write_text(f"namespace: {self.tenant.namespace}\n{self.named(text)}")
-        self.run("freehold render")
-
-    def write_manifest(self, file: str, kind: str, name: str, api: str = API, **fields: object) -> None:
-        manifest = {"apiVersion": api, "kind": kind, "metadata": {"name": name}, **fields}
-        (self.folder / file).write_text(self.named(yaml.safe_dump(manifest)))
-
-    def run(self, command: str, exit_code: int = 0) -> str:
-        """Return both streams of a command, with single spaces."""
-        hosts = f"FREEHOLD_ALLOWED_HOSTS={self.tenant.emulator.host}:{self.tenant.emulator.port}"
-        output = shell(self.tenant, self.folder, f"export {hosts}\nset +e\n{command} 2>&1\necho $?")
-        assert output.splitlines()[-1] == str(exit_code), output
-        return " ".join(output.split())
-
-    def apply(self, options: str = "", exit_code: int = 0) -> str:
-        return self.run(f"freehold apply --yes --timeout=2m {options}", exit_code)
-
-    def sql(self, statement: str) -> list[dict[str, object]]:
-        return list(self.tenant.emulator.sql(self.named(statement)))
-
-    def has_role(self, name: str) -> bool:
-        return bool(self.sql(f"SHOW ROLES LIKE '{name}'"))
-
-    def writes(self, since: int) -> list[str]:
-        return [entry.text for entry in self.tenant.emulator.statements(since=since) if not entry.is_read_only]
-
-    def deny(self, operation: str, resource: str, condition: str) -> None:
-        """Make the API server deny some requests of users, in place of those of the last call.
-
-        A policy takes effect with a delay, so it also denies one ConfigMap, for which this waits.
-        """
-        name = self.tenant.namespace
-        probe = f"probe-{next(NUMBERS)}"
-        rule = {"apiGroups": ["*"], "apiVersions": ["*"], "operations": [operation], "resources": [resource]}
-        probe_rule = {**rule, "operations": ["CREATE"], "resources": ["configmaps"]}
-        is_denied = f"request.resource.resource == '{resource}' && !request.userInfo.username.contains('freehold-')"
-        expression = f"request.namespace != '{name}' || !(request.name == '{probe}' || {is_denied} && {condition})"
-        specs = {
-            "ValidatingAdmissionPolicy": {
-                "matchConstraints": {"resourceRules": [rule, probe_rule]},
-                "validations": [{"expression": expression, "message": "the test denies this"}],
-            },
-            "ValidatingAdmissionPolicyBinding": {"policyName": name, "validationActions": ["Deny"]},
-        }
-        for kind, spec in specs.items():
-            document = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": kind, "metadata": {"name": name}}
-            self.tenant.control_plane.api.apply({**document, "spec": spec})
-        create = ("create", "configmap", probe, "--dry-run=server")
-        wait_until(lambda: self.tenant.kubectl(*create, check=False).returncode != 0, DEADLINE, "the policy")
-
-
-@pytest.fixture
-def repository(control_plane: ControlPlane, emulator: EmulatorProcess, tmp_path: Path) -> Repository:
-    """A rendered repository that is not applied yet."""
-    tenant = Tenant(control_plane, emulator, f"t{next(NUMBERS)}").create_namespace()
-    tenant.setup_provider("ANNA", PASSWORD, deletion={}, grantResyncInterval=None)
-    tenant.wait_ready("ProviderConfig", "default")
-    created = Repository(tenant, tmp_path / "first")
-    created.sql("CREATE ROLE X_GROUP")
-    created.write_platform(PLATFORM)
-    return created
+from tests.integration.apply.repository import INTERN, KINDS, PLATFORM, Repository
 
 
 def test_removed_role_is_pruned_from_the_set_that_kubectl_has_made(repository: Repository) -> None:
@@ -146,6 +36,126 @@ def test_removed_role_is_pruned_from_the_set_that_kubectl_has_made(repository: R
     assert repository.tenant.kubectl("get", "services,leases", "--output=name").stdout == ""
 
 
+def test_kubectl_and_apply_prune_each_others_resources(repository: Repository) -> None:
+    """The set starts as release 0.2.0 has applied it, which ran this command of kubectl."""
+    kubectl = (
+        f"KUBECTL_APPLYSET=true kubectl apply --server-side --field-manager=kubectl --filename=manifests --prune "
+        f"--applyset=configmaps/platform --namespace={repository.tenant.namespace} --validate=false --wait=false"
+    )
+
+    def warehouses() -> dict[str, object]:
+        stored = (item for item in repository.tenant.items("Warehouse") if "deletionTimestamp" not in item["metadata"])
+        return {item["metadata"]["name"]: item["spec"].get("comment") for item in stored}
+
+    repository.write_manifest("manifests/w.yaml", "Warehouse", "a", spec={"name": "X_A", "comment": "kubectl"})
+    repository.write_manifest("manifests/l.yaml", "Lease", "l", "coordination.k8s.io/v1")
+    repository.run(kubectl)
+    run = repository.start()
+    run.finish()
+    assert run.writes == []
+
+    (repository.folder / "manifests/l.yaml").unlink()
+    repository.write_manifest("manifests/w.yaml", "Warehouse", "a", spec={"name": "X_A"})
+    repository.write_manifest("manifests/b.yaml", "Warehouse", "b", spec={"name": "X_B", "comment": "apply"})
+    repository.write_manifest("manifests/c.yaml", "ConfigMap", "c", "v1")
+    repository.apply()
+    assert warehouses() == {"a": None, "b": "apply"}
+    assert repository.tenant.kubectl("get", "leases", "--output=name").stdout == ""
+
+    for file in ("w.yaml", "c.yaml"):
+        (repository.folder / "manifests" / file).unlink()
+    repository.write_manifest("manifests/b.yaml", "Warehouse", "b", spec={"name": "X_B"})
+    output = repository.run(kubectl)
+    assert "configmap/c pruned" in output
+    assert "conflict" not in output
+    assert warehouses() == {"b": None}
+    repository.apply()
+    assert repository.sql("SHOW WAREHOUSES LIKE 'X_A'") == []
+
+
+def test_kubectl_continues_a_set_that_apply_has_made(repository: Repository) -> None:
+    repository.apply()
+    repository.write_platform(PLATFORM.replace(INTERN, ""))
+    kubectl = f"kubectl -n {repository.tenant.namespace}"
+    output = repository.run(
+        f"KUBECTL_APPLYSET=true {kubectl} apply --server-side --prune --applyset=configmaps/platform -f manifests"
+    )
+    assert output.count(" pruned") == 2
+    assert "conflict" not in output
+    assert "freehold.dev/last-apply" in repository.tenant.get("ConfigMap", "platform")["metadata"]["annotations"]
+
+
+def test_only_the_changed_manifests_are_written(repository: Repository) -> None:
+    repository.write_manifest("manifests/s.yaml", "Secret", "s", "v1", stringData={"a": "confidential"})
+    repository.write_manifest("manifests/v.yaml", "Service", "v", "v1", spec={"ports": [{"port": 80}]})
+    output = repository.apply()
+    assert "Secret" in output
+    assert "confidential" not in output
+    repository.sql("CREATE USER X_JO")
+    repository.write_platform(f"{PLATFORM}people: {{X_JO: [X_INTERN]}}\n")
+    run = repository.start()
+    context = repository.tenant.kubectl("config", "current-context").stdout.strip()
+    place = f"in the namespace {repository.tenant.namespace} of the context {context}"
+    assert f"Apply this to the account FREEHOLD.DEVSTACK, {place}?" in run.finish()
+    assert run.writes == ["PATCH ConfigMap platform", f"PATCH RoleAccess {repository.name_of('intern')}"]
+
+    run = repository.start()
+    assert "Apply this" not in run.finish()
+    assert run.writes == []
+
+
+def test_removed_annotation_and_client_side_field_are_removed(repository: Repository) -> None:
+    metadata = {"name": "w", "annotations": {"freehold.dev/force-destroy": "true"}}
+    repository.write_manifest(
+        "manifests/w.yaml", "Warehouse", "w", metadata=metadata, spec={"name": "X_W", "comment": "old"}
+    )
+    repository.run(f"kubectl -n {repository.tenant.namespace} apply -f manifests/w.yaml")
+    repository.apply()
+
+    repository.write_manifest("manifests/w.yaml", "Warehouse", "w", spec={"name": "X_W", "comment": "old"})
+    assert "/w: annotation freehold.dev/force-destroy" in repository.apply()
+    repository.write_manifest("manifests/w.yaml", "Warehouse", "w", spec={"name": "X_W"})
+    repository.apply()
+    stored = repository.tenant.get("Warehouse", "w")
+    assert "comment" not in stored["spec"]
+    assert "freehold.dev/force-destroy" not in stored["metadata"].get("annotations", {})
+
+
+def test_config_map_of_another_purpose_is_not_taken(repository: Repository) -> None:
+    repository.tenant.apply("ConfigMap", "platform", api="v1", data={"a": "b"})
+    assert "is no apply set" in repository.apply(exit_code=1)
+    assert repository.tenant.items("AccountRole") == []
+
+
+def test_listed_kinds_without_a_crd_are_ignored(repository: Repository) -> None:
+    repository.apply()
+    name = "applyset.kubernetes.io/contains-group-kinds"
+    kinds = repository.tenant.get("ConfigMap", "platform")["metadata"]["annotations"][name]
+    gone = "Gone.example.com,Pipe.snowflake.freehold.dev"
+    repository.tenant.kubectl("annotate", "--overwrite", "configmap", "platform", f"{name}={kinds},{gone}")
+    repository.write_platform(PLATFORM.replace(INTERN, ""))
+    repository.apply()
+    assert not repository.has_role("X_INTERN")
+    assert repository.tenant.get("ConfigMap", "platform")["metadata"]["annotations"][name] == kinds
+
+
+def test_provider_config_and_its_secret_are_not_deleted_while_in_use(repository: Repository) -> None:
+    tenant = repository.tenant
+    repository.write_manifest(
+        "manifests/p.yaml", "ProviderConfig", "default", spec=tenant.get("ProviderConfig", "default")["spec"]
+    )
+    repository.write_manifest(
+        "manifests/s.yaml", "Secret", "default", "v1", data=tenant.get("Secret", "default")["data"]
+    )
+    repository.apply()
+    for file, kind, user in (("s.yaml", "Secret", "ProviderConfig"), ("p.yaml", "ProviderConfig", "AccountRole")):
+        (repository.folder / "manifests" / file).unlink()
+        assert f"{kind} {tenant.namespace}/default would be deleted, but is used by {user}" in repository.apply(
+            exit_code=1
+        )
+        assert "deletionTimestamp" not in tenant.get(kind, "default")["metadata"]
+
+
 def test_renamed_manifests_send_no_statement(repository: Repository) -> None:
     def write(suffix: str) -> None:
         repository.write_manifest("manifests/w.yaml", "Warehouse", f"w{suffix}", spec={"name": "X_W"})
@@ -159,6 +169,7 @@ def test_renamed_manifests_send_no_statement(repository: Repository) -> None:
     write("2")
     assert "/w1, which w2 replaces" in repository.apply()
     assert [resource["metadata"]["name"] for resource in repository.tenant.items("Warehouse")] == ["w2"]
+    assert "/w2: annotation freehold.dev/replaces" in repository.apply()
     assert "Plan: no changes." in repository.apply()
     assert repository.writes(since) == []
 
@@ -209,8 +220,15 @@ def test_rejection_of_an_unchanged_resource_does_not_keep_access(repository: Rep
     repository.apply()
     repository.deny("UPDATE", "databases", "true")
     repository.write_platform(PLATFORM.replace(INTERN, ""))
-    assert "the other changes are applied" in repository.apply(exit_code=1)
+    repository.apply()
     assert not repository.has_role("X_INTERN")
+
+    repository.deny("UPDATE", "databases", "false")
+    repository.tenant.kubectl("label", "databases.snowflake.freehold.dev", "--all", "applyset.kubernetes.io/part-of-")
+    repository.deny("UPDATE", "databases", "true")
+    repository.write_platform(PLATFORM.replace(INTERN, "").replace(", groups: [X_GROUP]", ""))
+    assert "the other changes are applied" in repository.apply(exit_code=1)
+    assert repository.members("X_ANALYST") == set()
 
 
 def test_conflict_is_named_and_forced_only_on_request(repository: Repository) -> None:
@@ -243,6 +261,7 @@ def test_leftover_that_keeps_a_removed_group_fails_the_apply(repository: Reposit
     output = repository.apply(exit_code=1)
     assert repository.named('/old keeps role "X_ANALYST" for role "X_GROUP", which this change removes') in output
     assert has_group()
+    assert "/old has no manifest, and keeps role" in repository.apply(exit_code=1)
 
     *_, patch, _, delete, _ = output.split("`")
     repository.run(f"{patch} && {delete}")

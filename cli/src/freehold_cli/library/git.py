@@ -25,12 +25,19 @@ class Head(NamedTuple):
     is_shallow: bool
 
 
-def run_git(folder: Path, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
+def run_git(folder: Path, *arguments: str, stdin: str = "", **variables: str) -> subprocess.CompletedProcess[str]:
     """Run Git with further environment variables, and capture its output."""
     command = ["git", *arguments]
     environment = {**os.environ, **variables}
     return subprocess.run(  # noqa: S603
-        command, cwd=folder, env=environment, capture_output=True, encoding="utf-8", errors="replace", check=False
+        command,
+        cwd=folder,
+        input=stdin,
+        env=environment,
+        capture_output=True,
+        encoding="utf-8",
+        errors="replace",
+        check=False,
     )
 
 

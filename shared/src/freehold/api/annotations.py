@@ -129,6 +129,11 @@ LOCK_LABEL = "freehold.dev/lock"
 LOCK_DATA_ANNOTATION = "freehold.dev/lock-data"
 """Lease annotation that stores the value left for the next holder."""
 
+# Set by `freehold apply`
+
+LAST_APPLY_ANNOTATION = "freehold.dev/last-apply"
+"""Annotation on the ConfigMap of an apply set with the record of the last `freehold apply`, as JSON."""
+
 # Set by the chart
 
 EMULATOR_LABEL = "freehold.dev/emulator"

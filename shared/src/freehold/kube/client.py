@@ -169,9 +169,14 @@ class KubeClient(Transport):
         field_manager: str,
         force: bool = True,
         subresource: str | None = None,
+        dry_run: bool = False,
     ) -> Object:
         """Set exactly these fields by server-side apply. Without `force`, another manager's field raises Conflict."""
-        query = {"fieldManager": field_manager, "force": "true" if force else None}
+        query = {
+            "fieldManager": field_manager,
+            "force": "true" if force else None,
+            "dryRun": "All" if dry_run else None,
+        }
         return await self._patch(path, name, namespace, body, "application/apply-patch+yaml", subresource, query)
 
     async def patch(
@@ -197,13 +202,19 @@ class KubeClient(Transport):
         *,
         uid: str | None = None,
         resource_version: str | None = None,
+        dry_run: bool = False,
     ) -> None:
-        """Request a deletion, which finalizers may delay. Raise Conflict if `uid` or `resource_version` differs."""
+        """Request a deletion, which finalizers may delay. Raise Conflict if `uid` or `resource_version` differs.
+
+        The dependents are deleted too, as with kubectl. By default, a Job would leave its Pods.
+        """
         preconditions = {"uid": uid, "resourceVersion": resource_version}
         body = {
             "apiVersion": "v1",
             "kind": "DeleteOptions",
             "preconditions": {key: value for key, value in preconditions.items() if value is not None},
+            "propagationPolicy": "Background",
+            **({"dryRun": ["All"]} if dry_run else {}),
         }
         await self._call("DELETE", path, namespace, name, body=body)
 

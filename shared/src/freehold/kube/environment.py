@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import quote
 
 import yaml
@@ -72,8 +72,14 @@ def context_namespace(context: str | None) -> str:
     if context is None and in_cluster():
         with suppress(OSError):
             return _POD_NAMESPACE_FILE.read_text().strip()
-    settings, _ = _read_context(_kubeconfig_files(), context)
-    return settings.get("namespace") or "default"
+    return _read_context(_kubeconfig_files(), context).settings.get("namespace") or "default"
+
+
+def context_name(context: str | None) -> str:
+    """Return the name of the context that kubectl would use, or "" in a pod and for an unusable kubeconfig."""
+    if context is None and in_cluster():
+        return ""
+    return _read_context(_kubeconfig_files(), context).name
 
 
 def impersonation_headers(kubeconfig: str, context: str | None) -> list[tuple[str, str]]:
@@ -81,7 +87,7 @@ def impersonation_headers(kubeconfig: str, context: str | None) -> list[tuple[st
 
     kubernetes_asyncio ignores these fields. See "User impersonation" in the Kubernetes documentation.
     """
-    _, user = _read_context(_kubeconfig_files(kubeconfig), context)
+    user = _read_context(_kubeconfig_files(kubeconfig), context).user
     headers = [("Impersonate-User", user.get("as")), ("Impersonate-Uid", user.get("as-uid"))]
     headers += (("Impersonate-Group", each) for each in user.get("as-groups") or ())
     for key, values in (user.get("as-user-extra") or {}).items():
@@ -89,8 +95,16 @@ def impersonation_headers(kubeconfig: str, context: str | None) -> list[tuple[st
     return [(name, str(value)) for name, value in headers if value]
 
 
-def _read_context(files: list[Path], context: str | None) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the settings of a context and those of its user. They are empty if they cannot be read."""
+class _Context(NamedTuple):
+    """The name of a context, its settings and those of its user."""
+
+    name: str
+    settings: dict[str, Any]
+    user: dict[str, Any]
+
+
+def _read_context(files: list[Path], context: str | None) -> _Context:
+    """Return a context, by default the current one. Its parts are empty if they cannot be read."""
     contexts: dict[str | None, dict[str, Any]] = {}
     users: dict[str | None, dict[str, Any]] = {}
     # The first file that sets a value wins.
@@ -103,4 +117,4 @@ def _read_context(files: list[Path], context: str | None) -> tuple[dict[str, Any
             for each in config.get("users") or ():
                 users.setdefault(each["name"], dict(each.get("user") or {}))
     settings = contexts.get(context, {})
-    return settings, users.get(settings.get("user"), {})
+    return _Context(str(context or ""), settings, users.get(settings.get("user"), {}))

@@ -114,6 +114,7 @@ class MemoryApi(KubeClient):
         *,
         uid: str | None = None,
         resource_version: str | None = None,
+        **_: Any,
     ) -> None:
         metadata = self._find(path, namespace, name)["metadata"]
         if uid not in (None, metadata["uid"]) or resource_version not in (None, metadata["resourceVersion"]):

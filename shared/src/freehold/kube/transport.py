@@ -14,7 +14,7 @@ import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
 from datetime import UTC, datetime, timedelta
-from email.utils import parsedate_to_datetime
+from email.utils import parsedate_to_datetime, unquote
 from functools import lru_cache, partial
 from pathlib import Path
 from types import TracebackType
@@ -230,6 +230,7 @@ class Transport:
 
     Attributes:
         fence: Raises if a reconcile may no longer write. Called before each attempt, after all waiting.
+        on_warning: Receives the text of each warning of the server. If it is None, they are logged.
     """
 
     def __init__(self, load: Callable[[Configuration], Awaitable[None]], *, timeout: float = 30.0) -> None:
@@ -238,6 +239,7 @@ class Transport:
         `load` loads the server, CA and credentials. It is called again if the server rejects the credentials.
         """
         self.fence: Callable[[], None] = lambda: None
+        self.on_warning: Callable[[str], None] | None = None
         self._load = load
         self._impersonation: list[tuple[str, str]] = []
         self._timeout = aiohttp.ClientTimeout(total=timeout)
@@ -422,7 +424,11 @@ class Transport:
             self._server_date, self._server_date_at = date, monotonic()
         for warning in response.headers.getall("Warning", ()):
             _WARNINGS.labels(path.plural).inc()
-            _log.warning("API server warning for %s: %s", path.plural, warning)
+            if self.on_warning:
+                # The header has a code, an agent and a quoted text (RFC 7234).
+                self.on_warning(unquote(warning.split(" ", 2)[-1]))
+            else:
+                _log.warning("API server warning for %s: %s", path.plural, warning)
 
 
 async def _load_kubeconfig(path: str, context: str | None, configuration: Configuration) -> None:

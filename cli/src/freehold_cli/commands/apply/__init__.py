@@ -16,12 +16,12 @@ app = typer.Typer()
 def apply(options: ApplyOptions) -> None:
     """Plan, apply and prune the manifests of a platform file.
 
-    Run it in the repository, after `freehold render`. It shows the plan, asks, applies with kubectl, and waits until
-    all resources are Ready and the deleted ones are gone. It sends no SQL that changes anything. After a failure, run
-    it again.
+    Run it in the repository, after `freehold render`. It shows the plan, asks, writes the resources that change, and
+    waits until all are Ready and the deleted ones are gone. It refuses a checkout that lacks the last apply. It sends
+    no SQL that changes anything. After a failure, run it again.
 
-    Exits with 1 if it refuses, if a resource fails or if a resource without a manifest keeps removed access, else with
-    3 if a resource is still pending or a change is paused, else with 0.
+    Exits with 1 if it refuses, if a resource fails or if another resource keeps removed access, else with 3 if a
+    resource is still pending or a change waits for a resume or the take-over, else with 0.
     """
     from freehold_cli.commands.apply.command import apply_repository
 

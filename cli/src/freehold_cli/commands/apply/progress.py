@@ -6,13 +6,31 @@ Only the resources of the repository count. Another repository's problems are pr
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
+from freehold.api.reasons import Reason
 from freehold.kube.objects import Key
 from freehold_cli.library.console import EXIT_FAILURE, EXIT_INCOMPLETE
 from freehold_cli.library.planning.apply_set import Ref
-from freehold_cli.library.status.state import TYPES, Severity
-from freehold_cli.library.status.summary import Estate, Summary
+from freehold_cli.library.status.state import NOT_RECONCILED, TYPES, ResourceState, Severity
+from freehold_cli.library.status.summary import NO_CONTROLLER, Estate, Summary
+
+_NOT_REVOKED = frozenset({Reason.PRIVILEGE_NOT_REVOKED, Reason.NOT_ALLOWED_BY_OWNER, Reason.GRACE_PERIOD})
+"""The reasons of the condition RevokePending."""
+
+
+@dataclass(frozen=True)
+class Goal:
+    """The resources that an apply waits for.
+
+    Attributes:
+        deleted: Those that are being deleted, since this run or an earlier one.
+        before_take_over: The roles whose undeclared members stay only because of the component of an import.
+    """
+
+    applied: Collection[Key]
+    deleted: Collection[Key] = ()
+    before_take_over: Collection[Key] = ()
 
 
 @dataclass(frozen=True)
@@ -22,18 +40,24 @@ class Progress:
     Attributes:
         pending: Those that continue without help.
         failed: Those with an error, or that wait for a resource with one.
-        paused: The changed or deleted ones that no controller reconciles until they are resumed.
+        paused: Those whose spec or deletion no controller applies until they are resumed.
+        keeping_members: The roles that have undeclared members until the take-over.
+        revoking: Those that may have a grant which their spec no longer has.
+        undeclared: The number of undeclared grants of each role that has any.
     """
 
     pending: Mapping[Key, str]
     failed: Mapping[Key, str]
     paused: Collection[Key] = ()
+    keeping_members: Collection[Key] = ()
+    revoking: Collection[Key] = ()
+    undeclared: Mapping[Key, int] = field(default_factory=dict)
 
     @property
     def exit_code(self) -> int:
         if self.failed:
             return EXIT_FAILURE
-        return EXIT_INCOMPLETE if self.pending or self.paused else 0
+        return EXIT_INCOMPLETE if self.pending or self.paused or self.keeping_members else 0
 
 
 def has_status(ref: Ref) -> bool:
@@ -50,25 +74,57 @@ def find_unlisted(deletions: Iterable[Ref], estate: Estate) -> list[Ref]:
     return [ref for ref in deletions if not has_status(ref) or (estate.incomplete and ref.key not in listed)]
 
 
-def judge_progress(
-    estate: Estate, summary: Summary, *, applied: Collection[Key], changed: Collection[Key], deleted: Collection[Key]
-) -> Progress:
-    """Return the progress. A warning, such as an undeclared member, does not keep a resource from being done."""
-    states = {state.key: state for state in estate.resources}
-    reasons: dict[Severity, dict[Key, str]] = {severity: {} for severity in Severity}
-    for problem in summary.problems:
-        for key in (*problem.resources, *problem.blocked):
-            if key in applied or (key in deleted and key in states):
-                reasons[problem.severity].setdefault(key, problem.reason)
-    failed = reasons[Severity.ERROR]
-    paused = {key for key, state in states.items() if state.paused_since or state.paused_by}
-    unfinished = {key: "Deleting" for key in deleted if key in states and key not in paused}
-    for key in applied:
-        if key in states and states[key].deleting:
-            failed.setdefault(key, "Terminating; apply again once it is gone")
-        elif key not in states and summary.incomplete:
+def judge_progress(estate: Estate, summary: Summary, goal: Goal) -> Progress:
+    """Return the progress. A warning, such as an undeclared member, does not keep a resource from being done.
+
+    Only the verdict of a controller is an error. A resource that none has reached yet is pending, however long.
+    """
+    states = {state.key: state for state in estate.resources if state.key in goal.applied or state.key in goal.deleted}
+    paused = {key for key, state in states.items() if _waits_for_resume(state)}
+    failed, pending = _find_reasons(summary, {key: state for key, state in states.items() if key not in paused})
+    unfinished = {key: "Deleting" for key in goal.deleted if key in states and key not in paused}
+    revoking = {key: reason for key, state in states.items() if (reason := _find_pending_revoke(state))}
+    for key in goal.applied:
+        if key not in states and summary.incomplete:
             unfinished[key] = "not readable"
         elif key not in states:
-            failed.setdefault(key, "NotFound; apply again")
-    pending = {key: reason for key, reason in (unfinished | reasons[Severity.PENDING]).items() if key not in failed}
-    return Progress(pending, failed, sorted(key for key in paused if key in changed or key in deleted))
+            failed[key] = "NotFound; apply again"
+        elif states[key].deleting:
+            failed.setdefault(key, "Terminating; apply again once it is gone")
+        elif key in revoking and key not in pending and key not in paused:
+            failed.setdefault(key, revoking[key])
+    return Progress(
+        pending={key: reason for key, reason in (unfinished | pending).items() if key not in failed},
+        failed=failed,
+        paused=sorted(paused),
+        keeping_members=[
+            key for key in sorted(goal.before_take_over) if key in states and states[key].undeclared_members
+        ],
+        revoking=sorted(revoking),
+        undeclared={key: state.undeclared for key, state in states.items() if state.undeclared},
+    )
+
+
+def _find_reasons(summary: Summary, states: Mapping[Key, ResourceState]) -> tuple[dict[Key, str], dict[Key, str]]:
+    """Return the reasons of the failed resources and of the pending ones. One that is Ready needs no controller."""
+    reasons: dict[Severity, dict[Key, str]] = {severity: {} for severity in Severity}
+    for problem in summary.problems:
+        is_outage = problem.reason == NO_CONTROLLER
+        for key in (*problem.resources, *problem.blocked):
+            if key in states and (states[key].blocker or not is_outage):
+                reasons[Severity.PENDING if is_outage else problem.severity].setdefault(key, problem.reason)
+    return reasons[Severity.ERROR], reasons[Severity.PENDING]
+
+
+def _waits_for_resume(state: ResourceState) -> bool:
+    """Return True if a controller has seen a spec or a deletion, and leaves it alone because of a pause."""
+    if state.blocker and state.blocker.reason == NOT_RECONCILED:
+        return False
+    has_paused_dependency = state.dependency is not None and state.dependency.reason == Reason.RECONCILE_PAUSED
+    is_paused = bool(state.paused_since or state.paused_by or has_paused_dependency)
+    return is_paused and (state.deleting or not state.is_applied or bool(_find_pending_revoke(state)))
+
+
+def _find_pending_revoke(state: ResourceState) -> str:
+    """Return the reason why a removed grant is not revoked, or an empty string."""
+    return next((symptom.reason for symptom in state.symptoms if symptom.reason in _NOT_REVOKED), "")

@@ -6,32 +6,34 @@ Only the change itself is judged. A fault in an unchanged resource refuses nothi
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
+from datetime import datetime
 
 from freehold.base.text import format_names
 from freehold.kube.objects import NAMESPACES, Key, Object
+from freehold_cli.commands.apply.differences import find_edited
+from freehold_cli.commands.apply.old_faults import find_removals
+from freehold_cli.commands.apply.parent import find_parent_problem
+from freehold_cli.commands.apply.record import Record, Source
 from freehold_cli.library.manifests.migration import with_settings
-from freehold_cli.library.planner.pauses import keeps_pause
 from freehold_cli.library.planning.apply_set import Inventory, Owner, Ref, keeps_access_on_deletion
-from freehold_cli.library.planning.cluster import contains, is_stored
 from freehold_cli.library.planning.output import Plan, PlanAction, Risk
 
 
-def find_changed(inventory: Inventory) -> set[Ref]:
-    """Return the manifests whose resources are new or differ."""
-    manifests = inventory.manifests.items()
-    return {ref for ref, manifest in manifests if not _is_unchanged(ref, manifest, inventory.stored.get(ref))}
-
-
-def _is_unchanged(ref: Ref, manifest: Mapping[str, Any], stored: Object | None) -> bool:
-    if stored is None:
-        return False
-    if not ref.is_freehold:
-        return contains(stored.raw, manifest)
-    if isinstance(manifest.get("spec"), dict) and keeps_pause(stored, manifest):
-        return is_stored({**manifest, "spec": {**manifest["spec"], "paused": True}}, stored)
-    return is_stored(manifest, stored)
+def describe_missing_apply(last: Record, own: Source, now: datetime) -> list[str]:
+    """Return the refusal of a checkout that lacks the last apply, and the ways on."""
+    commit = last.source.commit
+    if own.is_shallow:
+        remedy = "use a full clone, as with `git fetch --unshallow` or `fetch-depth: 0`, and run `git pull`"
+    elif commit and commit.has_files:
+        remedy = "run `git pull`. If that commit is on another branch, or is not pushed, it must be merged first"
+    else:
+        remedy = "ask for those files to be committed and pushed, and run `git pull`"
+    return [
+        f"this checkout lacks the last apply, so the plan may undo it: {last.describe(now)}",
+        f"{remedy}. To undo that apply, add `--overwrite {last.source.hash}`",
+        "if a leaver cannot wait, run `ALTER USER name SET DISABLED = TRUE` in Snowflake. Freehold keeps that lock-out",
+    ]
 
 
 def find_denied(plan: Plan) -> set[Key]:
@@ -43,8 +45,14 @@ def find_refusals(plan: Plan, inventory: Inventory, *, allow_mass_deletion: bool
     """Yield each reason with its remedy."""
     # A deletion that has begun cannot be refused any more.
     deletions = [ref for ref in inventory.deletions if not inventory.stored[ref].deleting]
-    touched = {ref.key for ref in (*find_changed(inventory), *deletions)}
-    if denied := find_denied(plan) & touched:
+    touched = {ref.key for ref in (*find_edited(inventory), *deletions)}
+    if problem := find_parent_problem(inventory):
+        yield problem
+    if unserved := sorted(
+        ref for ref in inventory.manifests if not (ref.is_freehold or ref.group_kind in inventory.types)
+    ):
+        yield f"the cluster does not serve the kind of {format_names(unserved)}; install its CRD, or correct apiVersion"
+    if denied := (find_denied(plan) & touched) - find_removals(plan):
         yield f"the plan denies {format_names(sorted(denied))}; correct the causes that it shows"
     yield from _find_rule_failures(plan)
     yield from _find_foreign(inventory, deletions)

@@ -4,43 +4,60 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Collection
+from collections.abc import Awaitable, Callable, Collection
 from contextlib import suppress
 from dataclasses import replace
 
 from rich.text import Text
 
+from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
 from freehold.kube import informer
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import NotFound, NotServed, Unavailable
-from freehold_cli.commands.apply.progress import Progress, find_unlisted, has_status, judge_progress
+from freehold.kube.objects import Key
+from freehold_cli.commands.apply.change import Change
+from freehold_cli.commands.apply.progress import Goal, Progress, find_unlisted, has_status, judge_progress
+from freehold_cli.commands.apply.refusals import find_denied
 from freehold_cli.library import console
-from freehold_cli.library.planning.apply_set import Inventory, Ref
+from freehold_cli.library.planning.apply_set import Inventory, Ref, gives_access
+from freehold_cli.library.planning.output import PlanAction
 from freehold_cli.library.status.reader import read_estate
 from freehold_cli.library.status.resources import WatchingLister
-from freehold_cli.library.status.summary import Summary, summarize
+from freehold_cli.library.status.summary import Estate, Summary, summarize
 
 _REFRESH_SECONDS = 0.5
 
 _ERROR_SECONDS = 20
 """Time without any progress after which errors count as final. A grant can fail until its new object exists."""
 
+_WARNING_SECONDS = 5
+"""The same for undeclared grants. An adopted role reports all its grants until their resources have adopted them."""
+
 _LOG_INTERVAL_SECONDS = 10
 """Time between two lines of progress if standard error is not a terminal."""
 
 
 async def wait_until_done(
-    kube: KubeClient, inventory: Inventory, changed: Collection[Ref], seconds: float
+    kube: KubeClient,
+    change: Change,
+    before_take_over: Collection[Key],
+    seconds: float,
+    check_record: Callable[[], Awaitable[None]],
 ) -> tuple[Summary, Progress]:
-    """Return the status of the namespace once all is done, once only errors remain, or after `seconds`."""
+    """Return the status of the namespace once all is done, once only errors remain, or after `seconds`.
+
+    `check_record` raises if another apply has begun, whose resources are no longer those of this change.
+    """
     # The summary reports failed watches.
     logging.getLogger(informer.__name__).setLevel(logging.ERROR)
-    applied = {ref.key for ref in inventory.manifests if has_status(ref)}
-    deleted = {ref.key for ref in inventory.deletions if has_status(ref)}
+    inventory = change.inventory
+    # A leftover that was deleted by hand keeps its access until it is gone.
+    deleted = {resource.key for resource in inventory.unowned if resource.deleting and gives_access(resource)}
+    deleted.update(ref.key for ref in inventory.deletions if has_status(ref))
+    goal = Goal({ref.key for ref in inventory.manifests if has_status(ref)}, deleted, before_take_over)
     gone = set[Ref]()
-    changed_keys = {ref.key for ref in changed}
-    total = len(applied) + len(inventory.deletions)
+    total = len(goal.applied) + len(deleted | {ref.key for ref in inventory.deletions})
     lister = WatchingLister(kube)
     deadline = monotonic() + seconds
     previous = None
@@ -49,8 +66,8 @@ async def wait_until_done(
         with console.err.status("Waiting") as status:
             while True:
                 estate = await read_estate(lister, inventory.apply_set.namespace)
-                summary = summarize(estate, kube.server_time)
-                progress = judge_progress(estate, summary, applied=applied, changed=changed_keys, deleted=deleted)
+                summary = summarize(estate, kube.server_time, has_time_limits=False)
+                progress = judge_progress(estate, summary, goal)
                 unlisted = [ref for ref in find_unlisted(inventory.deletions, estate) if ref not in gone]
                 gone.update([ref for ref in unlisted if not await _exists(kube, inventory, ref)])
                 others = [ref for ref in unlisted if ref not in gone]
@@ -58,16 +75,47 @@ async def wait_until_done(
                 now = monotonic()
                 if progress != previous:
                     previous, changed_at = progress, now
-                is_final = not progress.failed or now - changed_at >= _ERROR_SECONDS
-                if now >= deadline or (is_final and not progress.pending):
+                if not progress.pending and now >= min(deadline, changed_at + _settling_seconds(change, progress)):
                     return summary, progress
+                if now >= deadline:
+                    return _without_undeclared(kube, change, estate, progress)
                 status.update(line := _describe(progress, total))
                 if not console.err.is_terminal and now - logged_at >= _LOG_INTERVAL_SECONDS:
                     logged_at = now
                     console.err.print(line)
                 await asyncio.sleep(_REFRESH_SECONDS)
+                with suppress(Unavailable):
+                    await check_record()
     finally:
         await lister.close()
+
+
+def _adopts(change: Change) -> bool:
+    return any(entry.action is PlanAction.ADOPT for entry in change.plan.entries)
+
+
+def _settling_seconds(change: Change, progress: Progress) -> float:
+    """Return the time for which a result must stay. An error that the plan has predicted is final at once."""
+    is_unexpected = bool(progress.failed) and not progress.failed.keys() <= find_denied(change.plan)
+    if is_unexpected or (progress.keeping_members and _adopts(change)):
+        return _ERROR_SECONDS
+    return _WARNING_SECONDS if progress.undeclared and _adopts(change) else 0
+
+
+def _without_undeclared(
+    kube: KubeClient, change: Change, estate: Estate, progress: Progress
+) -> tuple[Summary, Progress]:
+    """Return the result after a timeout. During an adoption, a grant may only seem undeclared, and is left out."""
+    if _adopts(change):
+        states = []
+        for state in estate.resources:
+            symptoms = tuple(symptom for symptom in state.symptoms if symptom.reason != Reason.NOT_DECLARED)
+            states.append(
+                replace(state, undeclared=0, symptoms=symptoms) if state.key in progress.undeclared else state
+            )
+        estate = replace(estate, resources=states)
+        progress = replace(progress, keeping_members=())
+    return summarize(estate, kube.server_time, has_time_limits=False), progress
 
 
 async def _exists(kube: KubeClient, inventory: Inventory, ref: Ref) -> bool:
@@ -82,7 +130,7 @@ async def _exists(kube: KubeClient, inventory: Inventory, ref: Ref) -> bool:
 
 
 def _describe(progress: Progress, total: int) -> Text:
-    unfinished = {**progress.pending, **progress.failed}
+    unfinished = {**progress.pending, **progress.failed} or dict.fromkeys(progress.undeclared, Reason.NOT_DECLARED)
     key, reason = next(iter(unfinished.items()))
     return Text(
         console.escape_unprintable(f"{total - len(unfinished):,} of {total:,} done; waiting for {key}: {reason}")

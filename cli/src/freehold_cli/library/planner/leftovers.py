@@ -7,15 +7,18 @@ left Git.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
+from contextlib import suppress
 
 from freehold.base.clock import utc_now
-from freehold.base.identity import Name
+from freehold.base.identity import Name, digest_of_set
 from freehold.base.text import format_names
+from freehold.catalog.resolve import Resolved, resolve
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.client.effects import Created, Dropped
 from freehold.snowflake.grants.expiration import has_passed
 from freehold.snowflake.grants.grant import ROLE_TYPES, Grant, Grantee
 from freehold.snowflake.kinds.all_kinds import KINDS
+from freehold.snowflake.model.spec import RoleSpec
 from freehold_cli.library.dry_run.later_access import DeclaredAccess, EarlierAccess, read_declared
 from freehold_cli.library.dry_run.reconciler import DryRun
 from freehold_cli.library.planner.access.section import group_by_account
@@ -46,32 +49,48 @@ async def describe_leftovers(
     resources = request.inventory.leftovers if request.inventory else ()
     resources = [resource for resource in resources if resource.key not in deleted]
     declared = {item.key: await read_declared(run.deps, item) for item in resources if item.kind in KINDS}
-    dropped = await _find_dropped(run, entries) if any(declared.values()) else set()
-    now = utc_now()
-
-    def in_effect(declared: Iterable[DeclaredAccess]) -> list[DeclaredAccess]:
-        return [item for item in declared if not (has_passed(item.until, now) or _is_dropped(item, dropped))]
-
-    kept = {key: in_effect(access) for key, access in declared.items()}
+    dropped = await find_dropped(run, entries) if any(declared.values()) else set()
+    kept = {key: in_effect(access, dropped) for key, access in declared.items()}
     remaining: list[DeclaredAccess] = []
-    if earlier and any(kept.values()):
+    managed_roles: list[tuple[str, Grantee]] = []
+    if any(kept.values()):
         for key in (*request.declared, *request.rejected):
             if key.kind in KINDS and (resource := await api.find(key)):
                 remaining += await read_declared(run.deps, resource)
-    unexpired = [item for item in earlier if not has_passed(item.until, now)]
-    removals = Removals(unexpired, in_effect(remaining), [item for access in kept.values() for item in access])
+                managed_roles += await _read_roles(run, resource)
+    undeclared = [item for access in kept.values() for item in access]
+    removals = Removals(in_effect(earlier, ()), in_effect(remaining, dropped), undeclared)
     described = []
     for resource in resources:
         access = kept.get(resource.key, [])
         defeat = _describe_defeat(access, removals)
         effect = _NO_ACCESS if declared.get(resource.key) and not access else _describe(resource, access)
-        described.append(
-            Leftover(resource.key, defeat or effect, _commands(resource), bool(defeat), is_void=effect == _NO_ACCESS)
-        )
+        leftover = Leftover(resource.key, defeat or effect, _commands(resource), bool(defeat), effect == _NO_ACCESS)
+        if access and removals.exceeds_manifests(access):
+            access_hash = digest_of_set(item.identity.hash for item in access)
+            leftover = leftover._replace(gives_role=removals.gives_role(access, managed_roles), access_hash=access_hash)
+        described.append(leftover)
     return described
 
 
-async def _find_dropped(run: DryRun, entries: Sequence[PlanEntry]) -> set[_ObjectName]:
+def in_effect(declared: Iterable[DeclaredAccess], dropped: Collection[_ObjectName]) -> list[DeclaredAccess]:
+    """Return the access that has not expired, and does not end with one of the `dropped` objects."""
+    now = utc_now()
+    return [item for item in declared if not (has_passed(item.until, now) or _is_dropped(item, dropped))]
+
+
+async def _read_roles(run: DryRun, resource: Object) -> list[tuple[str, Grantee]]:
+    """Return the role that a resource manages, with its account. Other kinds and invalid specs have none."""
+    kind = KINDS[resource.kind]
+    if issubclass(kind.spec, RoleSpec):
+        with suppress(ValueError):
+            resolved = await resolve(kind, resource.namespace, resource.parsed(kind.spec), run.deps.store.get)
+            if isinstance(resolved, Resolved):
+                return [(identity.account, Grantee.role(identity.parts)) for identity in resolved.identities or ()]
+    return []
+
+
+async def find_dropped(run: DryRun, entries: Sequence[PlanEntry]) -> set[_ObjectName]:
     """Return the objects that the plan drops, and does not create again."""
     dropped = set[_ObjectName]()
     for account in await group_by_account(run, entries, ()):
@@ -99,20 +118,21 @@ def _describe_defeat(kept: Sequence[DeclaredAccess], removals: Removals) -> str:
     if repeated := removals.find_repeated(kept):
         return f"keeps {_format(repeated)}, which this change removes"
     if roles := removals.find_of_leavers(kept):
-        return f"keeps {_format_access(roles)}, whose last declared role this change removes"
+        return f"keeps {format_access(roles)}, whose last declared role this change removes"
     if inherited := removals.find_inherited(kept):
-        return f"keeps {_format_access(kept)}, and so {_format(inherited)}, which this change removes"
+        return f"keeps {format_access(kept)}, and so {_format(inherited)}, which this change removes"
     return ""
 
 
-def _format_access(access: Iterable[DeclaredAccess]) -> str:
+def format_access(access: Iterable[DeclaredAccess]) -> str:
+    """Return the grants of some access, such as `role "ANALYST" for user "JO"`."""
     everything = EarlierAccess((), ())
     return _format((item.grantee, grant) for item in access for grant in everything.find_new_grants(item))
 
 
 def _describe(resource: Object, access: Sequence[DeclaredAccess]) -> str:
     if access:
-        return f"keeps {_format_access(access)}"
+        return f"keeps {format_access(access)}"
     name = resource.spec.get("name")
     if resource.kind == "User":
         return f"keeps the user {name}" + ("" if resource.spec.get("disabled") else " enabled")

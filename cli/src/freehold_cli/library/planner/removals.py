@@ -11,6 +11,9 @@ from freehold_cli.library.dry_run.later_access import DeclaredAccess, EarlierAcc
 _Holder = tuple[str, Grantee]
 """An account, and a grantee in it."""
 
+Membership = tuple[_Holder, _Holder]
+"""A member, and its role."""
+
 _SYSADMIN = Grantee.role(("SYSADMIN",))
 
 
@@ -42,6 +45,24 @@ class Removals:
         if holder[1].type == "USER":
             return not any(map(_granted_role, own))
         return not own and holder[1] != _SYSADMIN
+
+    def gives_role(self, kept: Sequence[DeclaredAccess], managed: Iterable[_Holder]) -> bool:
+        """Return True if a resource gives someone a role of the manifests that these do not give, directly or not.
+
+        The roles of the manifests are the `managed` ones, and those to which they give members or privileges.
+        """
+        declared = set(filter(None, map(membership_of, self._remaining)))
+        roles = {*managed, *(role for _, role in declared)}
+        roles.update(_holder_of(access) for access in self._remaining if not _granted_role(access))
+        for member, role in set(filter(None, map(membership_of, kept))) - declared:
+            if (self._actual.find_roles(role) & roles) - self._declared.find_roles(member):
+                return True
+        return False
+
+    def exceeds_manifests(self, kept: Sequence[DeclaredAccess]) -> bool:
+        """Return True if a resource has a grant that no manifest has."""
+        declared = EarlierAccess(self._remaining, ())
+        return any(any(declared.find_new_grants(access)) for access in kept)
 
     def find_repeated(self, kept: Sequence[DeclaredAccess]) -> list[tuple[Grantee, Grant]]:
         """Return the removed grants that a resource makes to the same grantee."""
@@ -86,9 +107,13 @@ class _Hierarchy:
         """Return the roles and all who have one of them, directly or not."""
         return _reach(roles, self._members)
 
+    def find_roles(self, holder: _Holder) -> set[_Holder]:
+        """Return a grantee and all its roles."""
+        return _reach([holder], self._roles)
+
     def find_access(self, holder: _Holder) -> list[DeclaredAccess]:
         """Return the access of a grantee and of all its roles."""
-        return [access for role in _reach([holder], self._roles) for access in self.own.get(role, ())]
+        return [access for role in self.find_roles(holder) for access in self.own.get(role, ())]
 
 
 def _reach(start: Iterable[_Holder], edges: dict[_Holder, list[_Holder]]) -> set[_Holder]:
@@ -99,6 +124,12 @@ def _reach(start: Iterable[_Holder], edges: dict[_Holder, list[_Holder]]) -> set
         found |= new
         pending += new
     return found
+
+
+def membership_of(access: DeclaredAccess) -> Membership | None:
+    """Return None for access that is no membership."""
+    role = _granted_role(access)
+    return (_holder_of(access), role) if role else None
 
 
 def _holder_of(access: DeclaredAccess) -> _Holder:

@@ -1,6 +1,6 @@
 """Lets a renamed manifest of an apply set replace its old resource.
 
-kubectl applies before it prunes, so the webhook would deny the new resource as a second owner of the object.
+An apply writes before it prunes, so the webhook would deny the new resource as a second owner of the object.
 """
 
 from __future__ import annotations

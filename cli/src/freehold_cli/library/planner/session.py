@@ -31,6 +31,7 @@ from freehold_cli.library.planner import postgres
 from freehold_cli.library.planner.access.retained import RetainedAccess
 from freehold_cli.library.planner.access.section import plan_access
 from freehold_cli.library.planner.access.use import describe_unknown_use
+from freehold_cli.library.planner.edits import describe_kept_roles, read_edits, with_only_revokes
 from freehold_cli.library.planner.leftovers import describe_leftovers
 from freehold_cli.library.planner.refusals.entries import with_refusals
 from freehold_cli.library.planner.request import READING_CLUSTER, Manifests, PlanRequest
@@ -148,8 +149,9 @@ async def _run_steps(session: _Session) -> Plan:
     entries = await with_refusals(snowflake, run, request, entries)
     deleted = {resource.key for resource in session.deleted}
     leftovers = await describe_leftovers(api, run, request, entries, deleted=deleted, earlier=planner.earlier_access)
+    edits = await read_edits(api, run, planner.declared_before)
     return Plan(
-        entries,
+        list(with_only_revokes(entries, edits)),
         warnings,
         unknowns,
         access,
@@ -159,6 +161,8 @@ async def _run_steps(session: _Session) -> Plan:
         rule_limits=rules.limits,
         unchecked_views=rules.unchecked_views,
         leftovers=leftovers,
+        kept_roles=await describe_kept_roles(api, run, request, entries, edits),
+        accounts=session.configs.accounts,
     )
 
 

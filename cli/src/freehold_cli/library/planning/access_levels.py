@@ -6,9 +6,10 @@ privileges of that level in its database or schema. All other privileges are sti
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import groupby
 
 from freehold.base.identifiers import display_name
 from freehold.base.text import format_names, pluralize
@@ -16,10 +17,13 @@ from freehold.snowflake.access.graph import Container, Privilege
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.grants.levels import LEVELS, SCHEMA_CONTENTS
 from freehold.snowflake.sql.requirements import EDITION_BY_TYPE
-from freehold_cli.library.planning.access_phrases import MAX_SCHEMAS, NEW_AND_EMPTY, describe
+from freehold_cli.library.planning.access_phrases import MAX_SCHEMAS, NEW_AND_EMPTY, Phrase, describe
 from freehold_cli.library.planning.lost_use import UseIndex
-from freehold_cli.library.planning.output import AccessChange, Tense
+from freehold_cli.library.planning.output import AccessChange, Risk, Tense
 from freehold_cli.library.platform.plan_user import PRIVILEGES as STRUCTURE_PRIVILEGES
+
+_MIN_REPEATED = 3
+"""The number of similar lines from which they are merged."""
 
 _TYPES_OF_EVERY_EDITION = frozenset(SCHEMA_CONTENTS) - EDITION_BY_TYPE.keys()
 _WRITES_ROWS = frozenset(LEVELS["TABLE"]["Write"]) - frozenset(LEVELS["TABLE"]["Read"])
@@ -35,7 +39,7 @@ _LEVELS_OF_OBJECTS = (
 def shorten(changes: Iterable[AccessChange]) -> list[AccessChange]:
     """Return the lines for a reviewer: by level, with a subject's memberships together, and without administrators."""
     groups = defaultdict[object, list[AccessChange]](list)
-    for position, full in enumerate(changes):
+    for position, full in enumerate(_without_repeated_remarks(list(changes))):
         change = replace(full, users=full.named_users)
         shared = change.tense or change.membership[:1]
         groups[(change.risk, change.subject, change.users, change.suffix, shared) if shared else position].append(
@@ -44,19 +48,46 @@ def shorten(changes: Iterable[AccessChange]) -> list[AccessChange]:
     by_subject = defaultdict[str, list[list[AccessChange]]](list)
     for group in groups.values():
         by_subject[group[0].subject].append(group)
+    joiners = {group[0].subject for group in groups.values() if _is_joiner(group[0])}
     return [
         line
         for group in groups.values()
         if not any(_includes(other, group) for other in by_subject[group[0].subject])
-        for line in _merge(group)
+        for line in _merge(group, is_brief=group[0].subject in joiners and group[0].tense is Tense.GAINS)
     ]
 
 
-def _merge(group: Sequence[AccessChange]) -> Iterator[AccessChange]:
+def _is_joiner(change: AccessChange) -> bool:
+    return bool(change.membership and change.users) and change.risk is Risk.GAINS_ACCESS
+
+
+def _without_repeated_remarks(changes: Sequence[AccessChange]) -> Iterator[AccessChange]:
+    """Yield each remark once, for all its subjects.
+
+    If a role is dropped, each of its members may keep some access through other roles. Many such remarks become one.
+    """
+    remarks = [change for change in changes if change.risk is None and not change.users]
+    yield from (change for change in changes if change.risk or change.users)
+    overlaps = Counter(remark.overlap for remark in remarks if remark.overlap)
+    by_text = defaultdict[str, list[AccessChange]](list)
+    for remark in remarks:
+        is_repeated = overlaps[remark.overlap] >= _MIN_REPEATED
+        by_text[remark.overlap + remark.suffix if is_repeated else remark.summary].append(remark)
+    for text, (first, *others) in by_text.items():
+        if not others:
+            yield first
+            continue
+        names = list(dict.fromkeys(name for remark in (first, *others) for name in remark.named or [remark.subject]))
+        subject = f"each of {format_names(names)}" if names[1:] else names[0]
+        is_same = all(other.summary == first.summary for other in others)
+        yield replace(first, subject=subject, summary=first.summary if is_same else text)
+
+
+def _merge(group: Sequence[AccessChange], *, is_brief: bool) -> Iterator[AccessChange]:
     """Yield the line for each text of a group, with the uses of the privileges that it names."""
     first = group[0]
     uses = UseIndex(dict.fromkeys(use for change in group for use in change.uses))
-    for summary, privileges in _summarize(group).items():
+    for summary, privileges in _summarize(group, is_brief=is_brief).items():
         if summary:
             selected = uses.select(privileges)
             yield replace(first, summary=summary + first.suffix, changed=frozenset(privileges), uses=selected)
@@ -78,19 +109,26 @@ def _includes(wide: Sequence[AccessChange], narrow: Sequence[AccessChange]) -> b
     return list(_summarize([*wide, *narrow])) == list(_summarize(wide))
 
 
-def _summarize(group: Sequence[AccessChange]) -> dict[str, Collection[Privilege]]:
+def _summarize(group: Sequence[AccessChange], *, is_brief: bool = False) -> dict[str, Collection[Privilege]]:
     """Return the texts that replace a group of lines, with their privileges. An empty text keeps the only line."""
     first = group[0]
     if first.tense:
-        texts = describe_levels({privilege for change in group for privilege in change.changed}, first.tense)
+        privileges = {privilege for change in group for privilege in change.changed}
+        texts = describe_levels(privileges, first.tense, is_brief=is_brief)
         return {text + NEW_AND_EMPTY if first.tense is Tense.EMPTY else text: named for text, named in texts}
     if first.membership:
         return {f"{first.membership[0]} {', '.join(change.membership[1] for change in group)}": ()}
     return {"": ()}
 
 
-def describe_levels(privileges: set[Privilege], tense: Tense) -> Iterator[tuple[str, Collection[Privilege]]]:
-    """Yield each text with its privileges on data: first those beyond a level, which matter most, then the levels."""
+def describe_levels(
+    privileges: set[Privilege], tense: Tense, *, is_brief: bool = False
+) -> Iterator[tuple[str, Collection[Privilege]]]:
+    """Yield each text with its privileges on data: first those beyond a level, which matter most, then the levels.
+
+    With `is_brief`, a verb that would have many lines has one, which names only the places. That is for someone who
+    joins a role, whose objects were reviewed when the role got them.
+    """
     grants = {privilege.grant for privilege in privileges if not privilege.grant_option}
     is_loss = tense in (Tense.LOSES, Tense.DISABLED)
     reads, writes = _find_scopes(grants, is_empty=tense is Tense.EMPTY)
@@ -118,10 +156,18 @@ def describe_levels(privileges: set[Privilege], tense: Tense) -> Iterator[tuple[
             noun = f"{words}s" if object_type == "WAREHOUSE" and len(objects) > 1 else words
             levels.append((noun, ", ".join(sorted(map(display_name, objects))), []))
     beyond = (privilege for privilege in privileges if privilege.grant_option or privilege.grant in rest)
-    for phrase in sorted(describe(beyond), key=lambda phrase: (phrase.verb.rank, phrase.verb.gains, phrase.objects)):
-        yield f"{phrase.verb.in_tense(tense)} {phrase.objects}", phrase.covered
+    phrases = sorted(describe(beyond), key=lambda phrase: (phrase.verb.rank, phrase.verb.gains, phrase.objects))
+    for verb, of_verb in groupby(phrases, lambda phrase: phrase.verb.in_tense(tense)):
+        yield from _format_phrases(verb, list(of_verb), is_brief=is_brief)
     for words, names, named in levels:
         yield f"{'no longer ' if is_loss else ''}{words} {names}", named
+
+
+def _format_phrases(verb: str, phrases: Sequence[Phrase], *, is_brief: bool) -> list[tuple[str, Collection[Privilege]]]:
+    if not is_brief or len(phrases) < _MIN_REPEATED:
+        return [(f"{verb} {phrase.objects}", phrase.covered) for phrase in phrases]
+    places = ", ".join(dict.fromkeys(phrase.place for phrase in phrases))
+    return [(f"{verb} {places}", [privilege for phrase in phrases for privilege in phrase.covered])]
 
 
 def _has_level(grant: Grant, level: str) -> bool:

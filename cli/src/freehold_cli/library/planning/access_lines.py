@@ -29,6 +29,7 @@ from freehold_cli.library.planning.output import AccessChange, Risk, Tense
 _SYSADMIN = Principal.role(("SYSADMIN",))
 _ADMINISTRATOR_ROLES = (ACCOUNTADMIN, _SYSADMIN)
 _MAX_PHRASES_IN_REMARK = 2
+_OVERLAP = ", but {} has some of that access in another way, which `--verbose` names"
 _RISK_ORDER = (Risk.GAINS_ACCESS, Risk.LOSES_ACCESS, None)
 _CAUSE_RANK = -1
 """The rank of a cause or a remark. It precedes the effects."""
@@ -46,13 +47,15 @@ class _Line(NamedTuple):
     tense: Tense | None = None
     changed: Privileges = frozenset()
     membership: tuple[str, ...] = ()
+    overlap: str = ""
 
 
 class _Remark(NamedTuple):
-    """The text that follows a cause, and the privileges that it is about."""
+    """The text that follows a cause, and the privileges that it is about. `overlap` is its general form."""
 
     text: str
     privileges: tuple[str, ...] = ()
+    overlap: str = ""
 
 
 def build_lines(
@@ -234,6 +237,8 @@ class _LineCollector:
         may_give_access = is_gain and bool(grant.role or grant.unusable - self._on_empty_objects(grant.unusable))
         for remark in self._find_remarks(grant, graph, is_gain=is_gain):
             line = _Line(risk if may_give_access else None, _CAUSE_RANK, cause + remark.text, remark.privileges)
+            if remark.overlap:
+                line = line._replace(overlap=cause + remark.overlap)
             self.add(grant.principal, line, users if may_give_access else ())
 
     def _on_empty_objects(self, privileges: Privileges) -> Privileges:
@@ -272,7 +277,9 @@ class _LineCollector:
         ownership = self._describe(frozenset(map(ownership_of, grant.owned)))
         objects = _join_first_few([phrase.objects for phrase in ownership])
         adverb = "already" if is_gain else "still"
-        return _Remark(f", but {adverb} {access} because it owns {objects}", _list_privileges(phrases))
+        return _Remark(
+            f", but {adverb} {access} because it owns {objects}", _list_privileges(phrases), _OVERLAP.format(adverb)
+        )
 
     def _remark_on_redundant(self, grant: AddedGrant, *, is_gain: bool) -> _Remark:
         """Return a remark such as `, but still reads SHOP.PAYROLL through ANALYST`."""
@@ -280,7 +287,11 @@ class _LineCollector:
         access = _join_first_few([_describe_kept_access(phrase) for phrase in phrases])
         sources = sorted("another grant" if source == grant.principal else source.name for source in grant.through)
         adverb = "already" if is_gain else "still"
-        return _Remark(f", but {adverb} {access} through {format_names(sources)}", _list_privileges(phrases))
+        return _Remark(
+            f", but {adverb} {access} through {format_names(sources)}",
+            _list_privileges(phrases),
+            _OVERLAP.format(adverb),
+        )
 
     def _remark_on_unusable(self, grant: AddedGrant, graph: AccessGraph) -> _Remark:
         """Return a remark such as ` on SHOP.PAYROLL, of no use without USAGE on DATABASE SHOP`."""
@@ -403,6 +414,7 @@ def _merge_users(
             tense=line.tense,
             changed=line.changed,
             membership=line.membership,
+            overlap=line.overlap,
             suffix=suffix,
         )
 
@@ -420,4 +432,4 @@ def _merge_users(
     elif user_subjects:
         # A remark has no affected users, so its subject names them.
         names = format_names([user.name for user in user_subjects])
-        yield build_change(f"each of {names}", users=())
+        yield replace(build_change(f"each of {names}", users=()), named=tuple(user.name for user in user_subjects))

@@ -1,4 +1,4 @@
-"""The apply set of a repository: the resources that `kubectl apply --prune --applyset` keeps or deletes.
+"""The apply set of a repository: the resources that `freehold apply` keeps or deletes, as kubectl's `--applyset` does.
 
 The set's parent is a ConfigMap, whose annotations list the kinds and further namespaces of the members. Each member has
 a label with the set's ID. Source: KEP-3659, "ApplySet: kubectl apply --prune redesign".
@@ -9,7 +9,7 @@ from __future__ import annotations
 import base64
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -26,8 +26,8 @@ if TYPE_CHECKING:  # An offline plan loads no client.
     from freehold.kube.client import KubeClient
 
 PART_OF = "applyset.kubernetes.io/part-of"
-_KINDS = "applyset.kubernetes.io/contains-group-kinds"
-_NAMESPACES = "applyset.kubernetes.io/additional-namespaces"
+KINDS_ANNOTATION = "applyset.kubernetes.io/contains-group-kinds"
+NAMESPACES_ANNOTATION = "applyset.kubernetes.io/additional-namespaces"
 
 _FREEHOLD_TYPES = {(resource.path.group, resource.kind): resource.path for resource in RESOURCES}
 
@@ -58,12 +58,17 @@ def find_owners(resource: Object) -> list[Owner]:
     return owners
 
 
-def keeps_access_on_deletion(resource: Object) -> bool:
-    """Return True for a grant, role, user or credential with `deletionPolicy: Orphan`."""
+def gives_access(resource: Object) -> bool:
+    """Return True for a grant, role, user or credential."""
     kind = KINDS.get(resource.kind)
-    if kind is None or resource.spec.get("deletionPolicy") != "Orphan":
+    if kind is None:
         return False
     return kind.is_grant_rule or bool(kind.credential) or kind.name in ("User", "AccountRole", "DatabaseRole")
+
+
+def keeps_access_on_deletion(resource: Object) -> bool:
+    """Return True for a resource that gives access, and has `deletionPolicy: Orphan`."""
+    return gives_access(resource) and resource.spec.get("deletionPolicy") == "Orphan"
 
 
 class Ref(NamedTuple):
@@ -77,18 +82,18 @@ class Ref(NamedTuple):
         return cls(_group_of(resource.raw), resource.key)
 
     @property
-    def is_freehold(self) -> bool:
-        return (self.group, self.key.kind) in _FREEHOLD_TYPES
+    def group_kind(self) -> tuple[str, str]:
+        return self.group, self.key.kind
 
     @property
-    def kubectl_name(self) -> str:
-        """The name as `kubectl --output=name` prints it, such as `database.snowflake.freehold.dev/raw`."""
-        return f"{self.key.kind.lower()}.{self.group}".removesuffix(".") + f"/{self.key.name}"
+    def is_freehold(self) -> bool:
+        return self.group_kind in _FREEHOLD_TYPES
 
     def command(self, verb: str, arguments: str = "") -> str:
         """Return a kubectl command for the resource, in backticks."""
         namespace = f" -n {self.key.namespace}" if self.key.namespace else ""
-        return f"`kubectl{namespace} {verb} {self.kubectl_name} {arguments}".rstrip() + "`"
+        resource_type = f"{self.key.kind.lower()}.{self.group}".removesuffix(".")
+        return f"`kubectl{namespace} {verb} {resource_type}/{self.key.name} {arguments}".rstrip() + "`"
 
     def __str__(self) -> str:
         return str(self.key) if self.is_freehold or not self.group else f"{self.key} ({self.group})"
@@ -120,7 +125,8 @@ class Inventory:
         manifests: The documents of the set.
         stored: The members, the resources of the manifests, and Freehold's other resources in the namespace.
         members: The resources among which pruning looks.
-        types: The type of each stored resource, by group and kind.
+        types: The types that the cluster may serve, by group and kind.
+        parent: The ConfigMap, or None before the first apply. It is read before the resources.
     """
 
     apply_set: ApplySet
@@ -128,6 +134,7 @@ class Inventory:
     stored: Mapping[Ref, Object]
     members: frozenset[Ref]
     types: Mapping[tuple[str, str], ResourceType]
+    parent: Object | None = None
 
     @cached_property
     def deletions(self) -> Sequence[Ref]:
@@ -137,11 +144,16 @@ class Inventory:
     @cached_property
     def leftovers(self) -> Sequence[Object]:
         """Freehold's resources that have no manifest, and that nothing will delete."""
+        return [resource for resource in self.unowned if not resource.deleting]
+
+    @cached_property
+    def unowned(self) -> Sequence[Object]:
+        """Freehold's resources that no application or controller has, including those that are being deleted."""
         found = []
         for ref, resource in sorted(self.stored.items()):
             if ref in self.manifests or ref in self.members or ref.key.kind == PROVIDER_CONFIG.kind:
                 continue
-            if not (resource.deleting or resource.metadata.get("ownerReferences") or self.other_owners(ref)):
+            if not (resource.metadata.get("ownerReferences") or self.other_owners(ref)):
                 found.append(resource)
         return found
 
@@ -150,25 +162,29 @@ class Inventory:
         return [owner for owner in find_owners(self.stored[ref]) if owner.name != self.apply_set.id]
 
     def type_of(self, ref: Ref) -> ResourceType:
-        return self.types[ref.group, ref.key.kind]
+        return self.types[ref.group_kind]
 
 
-async def read_inventory(kube: KubeClient, apply_set: ApplySet) -> Inventory:
-    """Read a set as kubectl does: the kinds and namespaces of its parent and of its documents. Raise ApiError."""
-    annotations: Mapping[str, str] = {}
-    with suppress(NotFound):
-        annotations = (await kube.get(CONFIG_MAPS, apply_set.name, apply_set.namespace)).annotations
-    listed = (name.partition(".") for name in annotations.get(_KINDS, "").split(",") if name)
+async def read_inventory(kube: KubeClient, apply_set: ApplySet, *, with_other_kinds: bool = True) -> Inventory:
+    """Read a set as kubectl does: the kinds and namespaces of its parent and of its documents. Raise ApiError.
+
+    A listed kind whose CRD is gone has no members. `with_other_kinds` also reads the rest of Freehold's kinds. They may
+    have leftovers, and members whose deletion has not ended since kubectl has removed their kind from the parent.
+    """
+    parent = await read_parent(kube, apply_set)
+    annotations = parent.annotations if parent else {}
+    listed = (name.partition(".") for name in annotations.get(KINDS_ANNOTATION, "").split(",") if name)
     kinds = {(group, kind) for kind, _, group in listed}
     kinds.update((_group_of(document), document["kind"]) for document in apply_set.documents)
-    namespaces = {apply_set.namespace, *annotations.get(_NAMESPACES, "").split(",")} - {""}
-    types = {**_FREEHOLD_TYPES, **await _discover(kube, kinds - _FREEHOLD_TYPES.keys())}
+    namespaces = {apply_set.namespace, *annotations.get(NAMESPACES_ANNOTATION, "").split(",")} - {""}
+    discovered = await _discover(kube, kinds - _FREEHOLD_TYPES.keys())
+    types = {**_FREEHOLD_TYPES, **_in_versions_of(apply_set.documents, discovered)}
     manifests = {_ref_of(document, types, apply_set.namespace): document for document in apply_set.documents}
 
     async def list_type(path: ResourceType, namespace: str | None) -> Sequence[Object]:
         is_pruned = (path.group, path.kind) in kinds
         has_leftovers = (path.group, path.kind) in _FREEHOLD_TYPES and namespace == apply_set.namespace
-        if not (is_pruned or has_leftovers):
+        if not (is_pruned or (has_leftovers and with_other_kinds)):
             return ()
         with suppress(NotServed) if is_pruned else suppress(NotServed, Forbidden):
             selector = None if has_leftovers else f"{PART_OF}={apply_set.id}"
@@ -181,14 +197,35 @@ async def read_inventory(kube: KubeClient, apply_set: ApplySet) -> Inventory:
     members = frozenset(
         ref
         for ref, resource in stored.items()
-        if resource.labels.get(PART_OF) == apply_set.id and (ref.group, ref.key.kind) in kinds
+        if resource.labels.get(PART_OF) == apply_set.id and (ref.group_kind in kinds or resource.deleting)
     )
     for ref in manifests.keys() - stored.keys():
-        path = types.get((ref.group, ref.key.kind))
+        path = types.get(ref.group_kind)
         if path and not (ref.is_freehold and path.namespaced):
             with suppress(NotFound, NotServed):
                 stored[ref] = await kube.get(path, ref.key.name, ref.key.namespace or None)
-    return Inventory(apply_set, manifests, stored, members, types)
+    return Inventory(apply_set, manifests, stored, members, types, parent)
+
+
+async def read_parent(kube: KubeClient, apply_set: ApplySet) -> Object | None:
+    """Return the ConfigMap of a set, or None if it does not exist."""
+    with suppress(NotFound):
+        return await kube.get(CONFIG_MAPS, apply_set.name, apply_set.namespace)
+    return None
+
+
+def _in_versions_of(
+    documents: Iterable[Mapping[str, Any]], types: Mapping[tuple[str, str], ResourceType]
+) -> dict[tuple[str, str], ResourceType]:
+    """Return the types in the API versions of the documents. Another version may have other fields."""
+    versions = {
+        (_group_of(document), document["kind"]): str(document.get("apiVersion", "")).rpartition("/")[2]
+        for document in documents
+    }
+    return {
+        group_kind: replace(path, version=versions.get(group_kind) or path.version)
+        for group_kind, path in types.items()
+    }
 
 
 async def _discover(kube: KubeClient, kinds: Iterable[tuple[str, str]]) -> dict[tuple[str, str], ResourceType]:

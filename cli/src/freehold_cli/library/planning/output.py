@@ -22,7 +22,7 @@ from freehold_cli.library.manifests.locations import LocatedError
 if TYPE_CHECKING:  # An offline plan loads no client.
     from freehold.snowflake.access.graph import Privilege
     from freehold.snowflake.client.effects import Effect
-    from freehold_cli.library.planning.apply_set import Inventory
+    from freehold_cli.library.planning.apply_set import Inventory, Ref
 
 TAKES_OVER = "takes over what already exists"
 """The reason of an entry that adopts an object and changes it. The action `adopt` changes nothing."""
@@ -91,6 +91,9 @@ class PlanEntry:
         external_change: The message of a change outside Freehold that may protect less. It stays, or has stayed so far.
         denied_dependency: The denied resource that is the only cause of this denial.
         held_by: The resource that owns the object, if that is the cause of this denial.
+        adopts_grants: The `reason` only counts the existing grants that the resource adopts.
+        is_old_denial: The stored resource is denied for the same reason, and the webhook admits the edit.
+        only_revokes: The edit of a grant resource removes access, and changes nothing else.
         has_no_policies: The plan has read that the account has no policy, so the risks that need one do not apply.
         unknown_properties: The names of the object's unknown properties. The plan has one warning for each name.
         changes_roles: A PostgreSQL role is created or removed, or gains or loses an attribute or a membership.
@@ -117,6 +120,9 @@ class PlanEntry:
     external_change: str = ""
     denied_dependency: Key | None = field(default=None, compare=False)
     held_by: Key | None = field(default=None, compare=False)
+    adopts_grants: bool = field(default=False, compare=False)
+    is_old_denial: bool = field(default=False, compare=False)
+    only_revokes: bool = field(default=False, compare=False)
     has_no_policies: bool = field(default=False, compare=False)
     unknown_properties: tuple[str, ...] = field(default=(), compare=False)
     changes_roles: bool = field(default=False, compare=False)
@@ -232,10 +238,14 @@ REMOVALS = frozenset({Risk.LOSES_ACCESS, Risk.DROPS_DATA, Risk.REMOVES_PROTECTIO
 
 
 class Unknown(NamedTuple):
-    """Something that a plan cannot know, and the classes of changes that it may hide."""
+    """Something that a plan cannot know, and the classes of changes that it may hide.
+
+    If it `exists` in the account already, as the key of an adopted user does, the change itself has no such effect.
+    """
 
     message: str
     risks: frozenset[Risk] = frozenset(Risk)
+    exists: bool = False
 
 
 class RuleFailure(NamedTuple):
@@ -253,7 +263,8 @@ class Leftover(NamedTuple):
     """A resource without a manifest that nothing prunes.
 
     It `defeats` a removal if it keeps access that the change removes. It `is_void` if all its grants end, as with a
-    dropped role.
+    dropped role. It `gives_role` if someone has a role of the manifests only through it. `access_hash` identifies its
+    access, and is empty if the manifests give all of that too.
     """
 
     resource: Key
@@ -261,6 +272,8 @@ class Leftover(NamedTuple):
     commands: str
     defeats: bool = False
     is_void: bool = False
+    gives_role: bool = False
+    access_hash: str = ""
 
     @property
     def message(self) -> str:
@@ -315,6 +328,8 @@ class AccessChange:
         administrators: The `users` who have the subject only through SYSADMIN, and were administrators before.
         changed: The privileges that are gained or lost. The line has a `tense` if it only names those.
         membership: The verb and the role, if the line only says that the subject joins or leaves it.
+        named: The users in the subject of a remark, if there are several.
+        overlap: The start of a remark that the subject has some access in another way too, without that way.
         suffix: The end of `summary` that also applies to a shorter text, such as the name of the account.
         other_grantees: The grantees that are not users, if the subject only counts them.
         exists: The account has the access already, and the manifests declare it for the first time.
@@ -333,6 +348,8 @@ class AccessChange:
     tense: Tense | None = field(default=None, compare=False)
     changed: frozenset[Privilege] = field(default=frozenset(), compare=False, repr=False)
     membership: tuple[str, ...] = field(default=(), compare=False)
+    named: tuple[str, ...] = field(default=(), compare=False)
+    overlap: str = field(default="", compare=False)
     suffix: str = field(default="", compare=False)
     other_grantees: tuple[str, ...] = field(default=(), compare=False)
     exists: bool = field(default=False, compare=False)
@@ -382,7 +399,9 @@ class Plan:
     `unchecked_views` names the gains on views and the changed views that the rules could not check.
 
     The plan of a repository has the `inventory` of its apply set. `replaced` has the new resource of each renamed
-    manifest, with the one that it replaces.
+    manifest, with the one that it replaces. `kept_roles` names the removed roles that another resource still gives.
+    `accounts` has the names of the Snowflake accounts. `other_writes` are the resources that `freehold apply` writes
+    although no entry shows a change, each with its difference.
     """
 
     entries: Sequence[PlanEntry]
@@ -399,6 +418,9 @@ class Plan:
     inventory: Inventory | None = None
     leftovers: Sequence[Leftover] = ()
     replaced: Mapping[Key, Key] = field(default_factory=dict)
+    kept_roles: Sequence[str] = ()
+    accounts: Sequence[str] = ()
+    other_writes: Mapping[Ref, str] = field(default_factory=dict)
 
     @property
     def judged_entries(self) -> Sequence[PlanEntry]:

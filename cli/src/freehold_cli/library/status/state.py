@@ -9,13 +9,13 @@ from datetime import datetime, timedelta
 from enum import IntEnum
 
 from freehold.api.annotations import FINALIZER, IN_USE
-from freehold.api.common import NOT_FOUND, UNDECLARED_COLUMN, Condition, WaitingFor
+from freehold.api.common import NOT_FOUND, UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN, Condition, WaitingFor
 from freehold.api.reasons import WAITING, Reason
 from freehold.api.resource import Domain, ResourceType
 from freehold.base.identifiers import InvalidName, split_exact
 from freehold.base.text import format_names
 from freehold.catalog.all_kinds import DECLARED_KINDS
-from freehold.kube.conditions import STALLED, get_conditions
+from freehold.kube.conditions import STALLED, get_conditions, is_applied
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.cnpg.backup_history import BACKUP_DISABLED, BACKUP_NOT_MANAGED
@@ -141,8 +141,10 @@ class ResourceState:
         paused: It is paused or hibernated.
         paused_since: The start of the pause that its own `spec.paused` causes.
         paused_by: The paused ProviderConfig or PostgresCluster that keeps it from being reconciled.
+        is_applied: Its current spec is applied.
         drift: Description of the uncorrected drift, or "".
         undeclared: Number of a role's privileges and members that no resource declares.
+        undeclared_members: The part of `undeclared` that are members.
         account: ORGANIZATION.ACCOUNT of a Snowflake object, or "" before its first successful reconcile.
         container: The database or schema that it declares.
         missing_container: The one that it gives by name, and that does not exist.
@@ -157,8 +159,10 @@ class ResourceState:
     paused_since: datetime | None = None
     paused_by: Key | None = None
     deleting: bool = False
+    is_applied: bool = False
     drift: str = ""
     undeclared: int = 0
+    undeclared_members: int = 0
     account: str = ""
     container: Container | None = None
     missing_container: Container | None = None
@@ -187,6 +191,7 @@ def state_of(resource: Object) -> ResourceState:
     warnings = (each for each in others if (each.reason, each.message) not in reported)
     drift, account = conditions.get(status.DRIFT_DETECTED), resource.status.get("account")
     paused_since = _parse_paused_since(resource)
+    columns = resource.status.get("showOutput") or {}
     return ResourceState(
         resource.key,
         blocker,
@@ -196,8 +201,10 @@ def state_of(resource: Object) -> ResourceState:
         paused_since=paused_since,
         paused_by=_find_paused_dependency(resource),
         deleting=resource.deleting,
+        is_applied=is_applied(resource),
         drift=drift.message if drift else "",
-        undeclared=int((resource.status.get("showOutput") or {}).get(UNDECLARED_COLUMN) or 0),
+        undeclared=int(columns.get(UNDECLARED_COLUMN) or 0),
+        undeclared_members=int(columns.get(UNDECLARED_MEMBERS_COLUMN) or 0),
         account=account if isinstance(account, str) else "",
         container=_container(resource, _OWN_NAME_FIELDS.get(resource.kind, ())),
         missing_container=_find_missing_container(resource, waiting_for),

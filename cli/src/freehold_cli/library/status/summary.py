@@ -114,9 +114,9 @@ class Summary:
         return sum(self.namespaces.values(), Counter[str]())
 
 
-def summarize(estate: Estate, now: datetime) -> Summary:
-    """Return the summary at the API server's time `now`."""
-    roots, problems = _RootCauses(estate, now), _Problems()
+def summarize(estate: Estate, now: datetime, *, has_time_limits: bool = True) -> Summary:
+    """Return the summary at the API server's time `now`. Without time limits, no long wait counts as an error."""
+    roots, problems = _RootCauses(estate, now, has_time_limits=has_time_limits), _Problems()
     counts = defaultdict[str, Counter[str]](Counter)
     for state in sorted(estate.resources, key=_listing_order):
         causes = roots.find(state)
@@ -172,7 +172,8 @@ def _column(state: ResourceState, causes: Iterable[_Root]) -> str:
 class _RootCauses:
     """Follows the dependencies between resources. Each is followed once."""
 
-    def __init__(self, estate: Estate, now: datetime) -> None:
+    def __init__(self, estate: Estate, now: datetime, *, has_time_limits: bool) -> None:
+        self._has_time_limits = has_time_limits
         self._states = {each.key: each for each in (*estate.dependencies, *estate.resources)}
         self._by_container = {each.container: each for each in estate.resources if each.container}
         self._unreadable = estate.unreadable
@@ -242,7 +243,9 @@ class _RootCauses:
     def _end_of_chain(self, state: ResourceState, blocker: Symptom) -> _Root:
         if blocker.reason == NOT_RECONCILED and (outage := self._outage(state.key)):
             return outage
-        dependency, blocker = state.dependency, blocker.at(self._now)
+        dependency = state.dependency
+        if self._has_time_limits:
+            blocker = blocker.at(self._now)
         if dependency is None or not dependency.named or dependency.key in self._states:
             return _Root(state.key, blocker)
         if dependency.reason == NOT_FOUND:

@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 import pytest
 
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Key, Object
-from freehold_cli.commands.apply.kept_fields import describe_kept_fields
-from freehold_cli.commands.apply.kubectl import Result
-from freehold_cli.commands.apply.progress import find_unlisted, judge_progress
+from freehold_cli.commands.apply.differences import changes_marks, describe_remaining, is_same_version
+from freehold_cli.commands.apply.progress import Goal, find_unlisted, judge_progress
 from freehold_cli.commands.apply.refusals import find_refusals
 from freehold_cli.library.planner.renamed_manifests import find_replaced, with_replaced
 from freehold_cli.library.planning.apply_set import PART_OF, ApplySet, Inventory, Ref
 from freehold_cli.library.planning.output import AccessChange, Plan, PlanAction, PlanEntry, Risk, RuleFailure
-from freehold_cli.library.status.state import Dependency, ResourceState, Severity, Symptom
+from freehold_cli.library.status.state import NOT_RECONCILED, Dependency, ResourceState, Severity, Symptom
 from freehold_cli.library.status.summary import Estate, summarize
 
 SET = ApplySet("platform", "data", ())
@@ -133,14 +132,45 @@ def test_manifest_replaces_only_a_pruned_resource_of_its_kind() -> None:
     assert find_replaced(entries, [key("old"), key("old", "Table")]) == {key("new"): key("old")}
 
 
-@pytest.mark.parametrize(
-    ("applied", "rejected", "fails"), [("ab", "", True), ("", "b", True), ("b", "a", True), ("a", "b", False)]
-)
-def test_error_of_kubectl_is_passed_only_for_unchanged_documents(applied: str, rejected: str, *, fails: bool) -> None:
-    def refs(names: str) -> list[Ref]:
-        return [Ref("", key(name)) for name in names]
+def applied(document: dict[str, Any], fields: dict[str, Any], manager: str = "kubectl", **metadata: Any) -> Object:
+    return stored(document, managedFields=[{"manager": manager, "operation": "Apply", "fieldsV1": fields}], **metadata)
 
-    assert Result(False, refs(applied), refs(rejected), (), ()).fails(changed=refs("a")) == fails
+
+PORT = {'k:{"port":80,"protocol":"TCP"}': {".": {}, "f:port": {}}}
+NAMED_PORT = {key: {**fields, "f:name": {}} for key, fields in PORT.items()}
+ANNOTATED = {"f:metadata": {"f:annotations": {"f:a": {}}}}
+
+
+@pytest.mark.parametrize(
+    ("fields", "manager", "changes"),
+    [
+        pytest.param({"f:spec": {"f:name": {}, "f:ports": PORT}}, "kubectl", False, id="all fields"),
+        pytest.param({"f:spec": {"f:paused": {}}}, "kubectl", True, id="field with its default"),
+        pytest.param({"f:spec": {"f:ports": NAMED_PORT}}, "kubectl", True, id="field of an item"),
+        pytest.param({"f:metadata": {"f:labels": {"f:team": {}}}}, "kubectl", True, id="label"),
+        pytest.param(ANNOTATED, "kubectl", True, id="annotation"),
+        pytest.param(ANNOTATED, "another", False, id="annotation of another manager"),
+    ],
+)
+def test_manifest_that_lacks_an_applied_field_has_changed(
+    fields: dict[str, Any], manager: str, *, changes: bool
+) -> None:
+    document = manifest("a", ports=[{"port": 80}])
+    assert changes_marks(stored(document).raw, applied(document, fields, manager)) == changes
+
+
+def test_only_what_controllers_write_leaves_the_version_alone() -> None:
+    planned = applied(A, ANNOTATED, annotations={"a": "1"})
+    by_controller = applied({**A, "status": {"x": 1}}, ANNOTATED, annotations={"a": "1", "b": "2"}, finalizers=["f"])
+    assert is_same_version(planned, by_controller)
+    for other in (
+        None,
+        applied(A, ANNOTATED, annotations={"a": "2"}),
+        applied(A, ANNOTATED, annotations={"a": "1"}, uid="another"),
+        applied(A, ANNOTATED, annotations={"a": "1"}, **DELETING),
+        applied(manifest("a", paused=True), ANNOTATED, annotations={"a": "1"}),
+    ):
+        assert not is_same_version(planned, other)
 
 
 def test_renamed_manifest_may_have_empty_annotations() -> None:
@@ -151,8 +181,14 @@ def test_renamed_manifest_may_have_empty_annotations() -> None:
 def test_field_that_another_client_keeps_is_an_error() -> None:
     resources = (stored(manifest("a", comment="by hand")), stored(manifest("b", paused=True)), stored(C))
     after = inventory([A, B, C], *resources)
-    (error,) = describe_kept_fields(after, after.manifests)
+    (error,) = describe_remaining(after, after.stored)
     assert error.startswith("AccountRole data/a still differs from its manifest in spec.comment,")
+
+
+def test_write_of_another_client_during_the_wait_is_an_error() -> None:
+    after = inventory([A], stored(manifest("a", comment="late")), stored(B))
+    (error,) = describe_remaining(after, inventory([A], stored(A)).stored)
+    assert error.startswith("another client has written AccountRole data/b, AccountRole data/a meanwhile")
 
 
 def test_deletion_is_not_taken_as_done_if_its_kind_cannot_be_listed() -> None:
@@ -162,7 +198,10 @@ def test_deletion_is_not_taken_as_done_if_its_kind_cannot_be_listed() -> None:
     assert [ref.key for ref in find_unlisted(deletions, Estate(listed, incomplete=["failed"]))] == [key("b")]
 
 
-READY = ResourceState(key("a"))
+READY = ResourceState(key("a"), is_applied=True)
+PAUSED = replace(READY, paused=True, paused_since=NOW)
+QUEUED = Symptom(Severity.PENDING, NOT_RECONCILED, "", NOW - timedelta(hours=1))
+NOT_REVOKED = Symptom(Severity.WARNING, Reason.PRIVILEGE_NOT_REVOKED, "")
 ERROR = Symptom(Severity.ERROR, Reason.MISSING_PRIVILEGE, "denied")
 WAITS = replace(
     READY, blocker=Symptom(Severity.PENDING, Reason.DEPENDENCY_NOT_READY, ""), dependency=Dependency(key("other"), "")
@@ -181,13 +220,28 @@ REVOKES = Symptom(Severity.PENDING, Reason.GRACE_PERIOD, "")
         pytest.param([READY, ResourceState(key("gone"), ERROR, deleting=True)], 1, False, id="deletion is blocked"),
         pytest.param([WAITS, ResourceState(key("other"), REVOKES)], 3, True, id="waits"),
         pytest.param([WAITS, ResourceState(key("other"), ERROR)], 1, False, id="waits for an error"),
-        pytest.param([replace(READY, paused=True, paused_since=NOW)], 3, False, id="change is paused"),
+        pytest.param([PAUSED], 0, False, id="paused without a change"),
+        pytest.param([replace(PAUSED, is_applied=False)], 3, False, id="change is paused"),
+        pytest.param([replace(PAUSED, is_applied=False, blocker=QUEUED)], 3, True, id="paused, and not seen yet"),
+        pytest.param(
+            [READY, replace(PAUSED, key=key("gone"), blocker=ERROR, deleting=True)], 3, False, id="deletion is paused"
+        ),
+        pytest.param([replace(READY, blocker=QUEUED)], 3, True, id="long queue"),
+        pytest.param([replace(READY, symptoms=(NOT_REVOKED,))], 1, False, id="revocation has failed"),
         pytest.param([replace(READY, deleting=True)], 1, False, id="restored while it is deleted"),
         pytest.param([], 1, False, id="vanished"),
     ],
 )
 def test_exit_code_says_whether_all_is_ready(states: list[ResourceState], exit_code: int, *, waits: bool) -> None:
     estate = Estate(states)
-    own = {key("a")}
-    progress = judge_progress(estate, summarize(estate, NOW), applied=own, changed=own, deleted={key("gone")})
+    summary = summarize(estate, NOW, has_time_limits=False)
+    progress = judge_progress(estate, summary, Goal({key("a")}, {key("gone")}))
     assert (progress.exit_code, bool(progress.pending)) == (exit_code, waits)
+
+
+@pytest.mark.parametrize(("state", "exit_code"), [(READY, 0), (replace(READY, blocker=QUEUED), 3)])
+def test_stopped_controller_is_no_verdict(state: ResourceState, exit_code: int) -> None:
+    estate = Estate([state], leases=[])
+    summary = summarize(estate, NOW, has_time_limits=False)
+    assert summary.problems[0].reason == "NoController"
+    assert judge_progress(estate, summary, Goal({key("a")})).exit_code == exit_code

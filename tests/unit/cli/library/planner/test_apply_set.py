@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-import shutil
+import re
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +13,7 @@ import yaml
 
 from freehold.api.resource import SNOWFLAKE_GROUP, VERSION
 from freehold.kube.objects import CONFIG_MAPS
-from freehold_cli.library.planning.apply_set import PART_OF, ApplySet
+from freehold_cli.library.planning.apply_set import KINDS_ANNOTATION, PART_OF, ApplySet
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.unit.cli.library.planner.test_input import write
 from tests.unit.cli.library.planner.test_platform_file import run
@@ -45,7 +45,10 @@ def _in_repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def apply_to_set(rig: ReconcilerRig, *manifests: Manifest) -> None:
     labels = {PART_OF: ApplySet("platform", "n", ()).id}
     kinds = ",".join({f"{document['kind']}.{SNOWFLAKE_GROUP}" for document in manifests})
-    parent = {"annotations": {"applyset.kubernetes.io/contains-group-kinds": kinds}}
+    parent = {
+        "labels": {"applyset.kubernetes.io/id": labels[PART_OF]},
+        "annotations": {KINDS_ANNOTATION: kinds, "applyset.kubernetes.io/tooling": "kubectl/v1.37.0"},
+    }
     rig.kube.put(CONFIG_MAPS, "platform", "n", metadata=parent)
     for document in manifests:
         asyncio.run(
@@ -117,11 +120,11 @@ def test_inherited_grant_of_a_leftover_is_not_called_a_future_grant(rig: Reconci
     assert 'INHERITED SELECT on each table in "D"."S"' in found["message"]
 
 
-def access(role: str, *members: str, **spec: Any) -> Manifest:
-    if members:
+def access(role: str, *names: str, **spec: Any) -> Manifest:
+    if names:
         spec["members"] = {
-            "users": [name for name in members if name == "JO"],
-            "roles": [name for name in members if name != "JO"],
+            "users": [name for name in names if name == "JO"],
+            "roles": [name for name in names if name != "JO"],
         }
     return manifest("RoleAccess", role.lower(), roleName=role, **spec)
 
@@ -193,8 +196,7 @@ def test_leftover_keeps_nothing_of_a_dropped_role(rig: ReconcilerRig, leftover: 
     assert found["message"].startswith("gives no access after this change. Delete it with `kubectl")
 
 
-def test_refused_apply_announces_no_revocation(rig: ReconcilerRig, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(shutil, "which", lambda name: name)
+def test_refused_apply_announces_no_revocation(rig: ReconcilerRig) -> None:
     apply_to_set(rig, *BASE, access("A", "G"))
     assert "nevertheless" in str(plan(*BASE, access("A", "MISSPELLED"), is_denied=True))
     result = run("apply --yes")
@@ -203,3 +205,64 @@ def test_refused_apply_announces_no_revocation(rig: ReconcilerRig, monkeypatch: 
         assert text in result.output
     for text in ("nevertheless", "in part", "take effect"):
         assert text not in result.output
+
+
+JO_BESIDE = manifest("AccountRoleAssignment", "beside", roleName="A", toUser="JO")
+G_BESIDE = manifest("RoleAccess", "g", roleName="G", memberOf=["A"])
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "kept"),
+    [
+        pytest.param([access("A", "JO"), JO_BESIDE], [access("A"), JO_BESIDE], "n/beside", id="edit"),
+        pytest.param([access("A", "JO"), JO_BESIDE], [JO_BESIDE], "n/beside", id="deletion"),
+        pytest.param([access("A", "JO"), JO_BESIDE], [access("A", "JO", "G")], "n/a", id="edited without the person"),
+        pytest.param([access("A", "G"), G_BESIDE], [access("A"), G_BESIDE], "n/g", id="group"),
+        pytest.param([access("A", "JO")], [access("A"), JO_BESIDE], "", id="moved to another manifest"),
+        pytest.param([access("A", "JO"), JO_BESIDE], [access("A")], "", id="removed from both"),
+    ],
+)
+def test_manifest_that_also_gives_a_removed_role_is_named(
+    rig: ReconcilerRig, before: list[Manifest], after: list[Manifest], kept: str
+) -> None:
+    apply_to_set(rig, *PEOPLE, *before)
+    messages = plan(*PEOPLE, *after)["keptRoles"]
+    assert len(messages) == bool(kept)
+    assert all(re.match(rf"manifests/all.yaml:\d+: \w+ {kept} still declares role", text) for text in messages)
+
+
+def test_adoptions_are_one_line_for_each_kind(rig: ReconcilerRig) -> None:
+    rig.sql("CREATE USER JO DEFAULT_ROLE = A", "R")
+    for role in "ABC":
+        rig.sql(f"CREATE ROLE {role}", "R")
+        rig.sql(f"GRANT ROLE {role} TO USER JO", "R")
+    adopt = {"managementPolicies": {"adoptionPolicy": "adopt"}}
+    roles = [manifest("AccountRole", name.lower(), name=name, **adopt) for name in "ABC"]
+    user = manifest("User", "jo", name="JO", disabled=False, **adopt)
+    assert plan(user, *roles, *(access(name, "JO", **adopt) for name in "ABC"))["unknown"]
+    output = run("plan").stdout
+    assert "& adopt 3 AccountRole resources: n/a, n/b, n/c\n" in output
+    assert (output.count("& adopt"), output.count("would revoke")) == (3, 1)
+    assert "not known" not in output.lower()
+    assert run("plan --verbose").stdout.count("& adopt") == 7
+
+
+def test_remark_on_the_members_of_a_removed_role_stands_once(rig: ReconcilerRig) -> None:
+    others = []
+    for name in "XYZ":
+        rig.sql(f"CREATE USER {name}")
+        members = {"users": [name]}
+        others += [manifest("AccountRole", name.lower(), name=name), access(name, **READ, members=members)]
+    apply_to_set(rig, *BASE, *others, manifest("RoleAccess", "a", roleName="A", members={"users": list("XYZ")}, **READ))
+    plan(DATABASE, SCHEMA, ROLES[1], *others)
+    assert "each of X, Y, Z leaves A, but still has some of that access" in " ".join(run("plan").stdout.split())
+    assert run("plan --verbose").stdout.count("leaves A, but still") == 3
+
+
+def test_joiner_has_one_line_for_each_verb(rig: ReconcilerRig) -> None:
+    schemas = [manifest("Schema", name.lower(), name=name, databaseRef={"name": "d"}) for name in "TU"]
+    reads = {"schemas": [{"name": f"D.{name}", "level": "Read", "types": ["TABLE"]} for name in "STU"]}
+    rig.sql("GRANT MANAGE GRANTS ON ACCOUNT TO ROLE R")
+    apply_to_set(rig, *PEOPLE, *schemas, access("A", **reads))
+    plan(*PEOPLE, *schemas, access("A", "JO", **reads))
+    assert "Access + JO joins A + JO reads D.S, D.T, D.U Changes" in " ".join(run("plan").stdout.split())

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+
 from freehold.base.text import format_names
 from freehold_cli.library.console import escape_unprintable
 from freehold_cli.library.planner.review.summary import Review
+from freehold_cli.library.planning.apply_set import Ref
 from freehold_cli.library.planning.output import Plan, Risk
 from freehold_cli.library.planning.sections import Row, Section, access_items, align, list_section
 
@@ -19,6 +22,9 @@ def risk_sections(review: Review) -> list[Section]:
     """Return the sections on rules, pauses, access, data, protection, cost and kept changes that are not empty."""
     sections = [*_rule_sections(review), _paused_section(review)]
     sections.append(Section("Access", access_items(review.access, verbose=review.verbose)))
+    sections.append(list_section("Access that stays", "!", review.plan.kept_roles))
+    existing = (unknown.message for unknown in review.unknowns if unknown.exists)
+    sections.append(list_section("Values that are newly declared", "!", existing))
     unchecked = list_section("Not checked against the rules", "!", review.plan.unchecked_views)
     limits = list_section(unchecked.title, "?", review.plan.rule_limits)
     sections.append(Section(unchecked.title, [*unchecked.items, *limits.items]))
@@ -57,9 +63,18 @@ def _paused_section(review: Review) -> Section:
     return Section("Paused", align(rows))
 
 
+def other_writes_section(review: Review) -> Section:
+    """Return the section on the resources that are written although no entry shows a change. It may be empty."""
+    by_difference = defaultdict[str, list[Ref]](list)
+    for ref, difference in sorted(review.plan.other_writes.items()):
+        by_difference[difference].append(ref)
+    items = (f"{review.format_names(refs)}: {difference}" for difference, refs in by_difference.items())
+    return list_section("Other resources that are written", "~", items)
+
+
 def unknown_section(review: Review) -> Section:
     """Return the section on what the plan cannot know. It may be empty."""
-    return list_section("Not known", "?", (each.message for each in review.unknowns))
+    return list_section("Not known", "?", (each.message for each in review.unknowns if not each.exists))
 
 
 def prerequisite_section(review: Review) -> Section:

@@ -73,6 +73,10 @@ class Review:
         order = [Risk.GAINS_ACCESS, Risk.LOSES_ACCESS, None]
         return sorted(self.plan.access, key=lambda each: order.index(each.risk))
 
+    def format_names(self, names: Sequence[object]) -> str:
+        """Return the first names and the number of the others, or with `verbose` all."""
+        return format_names(names, None) if self.verbose else format_names(names)
+
     def risky(self, risk: Risk) -> list[RiskyChange]:
         """Return the changes of a class that is not about access."""
         return [each for each in self._risky if each.risk is risk]
@@ -87,7 +91,7 @@ class Review:
         keys = self.plan.without_manifest
         if not keys:
             return self._unknown_effects
-        names = format_names(keys, None) if self.verbose else format_names(keys)
+        names = self.format_names(keys)
         message = (
             f"{self._count_without_manifest()}: {names}. To see the effect of a deletion, use `--base` with the "
             "manifests before the change"
@@ -167,8 +171,14 @@ class Review:
         parts = [self.rules_summary, ", ".join(filter(None, risks)), ", ".join(changes)]
         if waiting := len({entry.resource for entry in self.plan.once_resumed if entry.action.is_change}):
             parts.append(f"{waiting} paused, and not applied until resumed")
-        elif not (changes or self.denied or self.deletions):
+        elif not (changes or self.denied or self.deletions or self.plan.other_writes):
             parts.append("no changes")
+        if self.plan.other_writes:
+            parts.append(
+                f"{pluralize(len(self.plan.other_writes), 'other resource' if changes else 'resource')} to write"
+            )
+        if self.plan.kept_roles:
+            parts.append("removed access stays")
         if self.deletions:
             parts.append(f"{pluralize(len(self.deletions), 'resource')} to delete")
         if self.changed_externally:
@@ -183,7 +193,7 @@ class Review:
         parts.append(self._count_without_manifest())
         if self.plan.unchecked_views:
             parts.append("views are not checked against the rules")
-        if self._unknown_effects:
+        if any(not unknown.exists for unknown in self._unknown_effects):
             parts.append("some effects are not known")
         return "; ".join(filter(None, parts))
 
@@ -261,6 +271,7 @@ class Review:
                 {**_key_json(item.resource), "message": item.message, "defeatsRemoval": item.defeats}
                 for item in self.plan.leftovers
             ],
+            "keptRoles": list(self.plan.kept_roles),
             "lockouts": [{**_key_json(key), "message": lockout.description} for key, lockout in self.lockouts],
             "changedExternally": [
                 {**_key_json(entry.resource), "message": entry.external_change} for entry in self.changed_externally

@@ -60,6 +60,7 @@ class PlanConfigs:
         entries: The entries of the changed and the denied ones.
         assumed: Those that have neither a manifest nor a cluster to be read from.
         assumed_roles: Each ProviderConfig, as `namespace/name`, with the role that stands in for its unknown one.
+        accounts: The names of the accounts that the resources of the plan use.
         other_accounts: Those that name another account than the plan's local connection.
     """
 
@@ -71,6 +72,7 @@ class PlanConfigs:
         self.entries: list[PlanEntry] = []
         self.assumed: set[Key] = set()
         self.assumed_roles: set[tuple[str, str]] = set()
+        self.accounts: list[str] = []
         self.other_accounts: list[Key] = []
 
     async def apply(self, resources: Iterable[Object], limiter: RateLimiter) -> LoginResolver:
@@ -94,6 +96,8 @@ class PlanConfigs:
                 config = api.store_manifest(manifests[key], before)
                 await self._verify_and_add_entry(config, before, logins)
         self._set_rate_limits(namespaces_by_config.keys(), limiter)
+        used = (config for config in self.stored.values() if config.key in configs_before)
+        self.accounts = sorted({account["name"] for config in used if (account := config.status.get("account"))})
         return logins
 
     async def _find_used_configs(self, resources: Iterable[Object]) -> defaultdict[Key, set[str]]:

@@ -187,7 +187,7 @@ class BaseComparison:
         if not found:
             return []
         message = "exists in the account with values that are newly declared; review them as if they were new"
-        return [Unknown(f"{format_names(found)}: {message}", OPENS_ACCESS)]
+        return [Unknown(f"{format_names(found)}: {message}", OPENS_ACCESS, exists=True)]
 
     def _find_predecessor(self, entry: PlanEntry, holders: Sequence[Key]) -> Object | None:
         """Return the resource that manages the same object in the base, or None. `holders` had its claims."""

@@ -86,7 +86,7 @@ class EntryBuilder:
         for noted in _with_future_grant_notes(shown):
             entry = noted
             if entry.resource not in self._state.denied:
-                entry = replace(entry, edited=self._is_edited(entry))
+                entry = replace(entry, edited=self._is_edited(entry), is_old_denial=self._is_old_denial(entry))
                 entry = self._with_cause_of_denial(entry, declared.get(entry.resource), failed)
             is_read = entry.resource not in self._reconciler.unreadable_by
             if entry.external_change and is_read and (unsent := _find_unsent_edits(entry)):
@@ -196,7 +196,7 @@ class EntryBuilder:
             return self._complete_unreadable(entry, stored, resource)
         if key in self._reconciler.restored:
             state.unknowns.append(unreadable.restored_unknown(resource))
-            return replace(entry, action=PlanAction.ADOPT, reason=MAY_BE_RETAINED)
+            return replace(entry, action=PlanAction.ADOPT, reason=MAY_BE_RETAINED, adopts_grants=False)
         if self._is_kept_by_assumed_adoption(entry, resource):
             remedy = "only a plan with a cluster shows which. To keep it, first set deletionPolicy to Orphan"
             state.unknowns.append(Unknown(f"{key}: {entry.object} {MAY_BE_DROPPED}; {remedy}", REMOVALS))
@@ -293,6 +293,18 @@ class EntryBuilder:
         if not (stored and resource):
             return True
         return EditVersion.of(stored) != EditVersion.of(resource)
+
+    def _is_old_denial(self, entry: PlanEntry) -> bool:
+        """Return True if the stored resource reports the reason that blocks its edit, or if only names are wrong.
+
+        This holds for an edit that adds nothing, whose names are all in the stored resource too.
+        """
+        stored = self._state.stored.get(entry.resource)
+        outcome = self._outcomes.get(entry.resource)
+        if entry.action is not PlanAction.DENY or not (stored and outcome):
+            return False
+        reasons = {condition.reason for condition in get_conditions(stored)}
+        return outcome.blocked is None or outcome.blocked.reason in reasons
 
     def _with_cause_of_denial(
         self, entry: PlanEntry, manifest: Mapping[str, Any] | None, failed: Collection[Key]

@@ -51,8 +51,13 @@ class SnowflakePlanner:
         self._checks = NameChecks(run, self._list_failed, self._state.stored)
         self._denied_manifests = dict(rejected)
         self.base_comparison = BaseComparison(self._state, base)
-        self.earlier_access: list[later_access.DeclaredAccess] = []
-        """The access that the edited and deleted resources declared before the plan."""
+        self.declared_before: dict[Key, list[later_access.DeclaredAccess]] = {}
+        """The access that each new, edited and deleted resource declared before the plan."""
+
+    @property
+    def earlier_access(self) -> list[later_access.DeclaredAccess]:
+        """All of `declared_before`."""
+        return [access for declared in self.declared_before.values() for access in declared]
 
     @property
     def unknowns(self) -> list[Unknown]:
@@ -88,8 +93,9 @@ class SnowflakePlanner:
         unchanged = {key: stored for key, stored in existing.items() if self._is_unchanged(stored, manifests)}
         await self._read_ahead.read_all(key for key in existing if key not in unchanged)
 
-        for key in existing.keys() - unchanged.keys():
-            self.earlier_access += await later_access.read_declared(state.deps, existing[key])
+        for key, stored in state.stored.items():
+            if key not in unchanged:
+                self.declared_before[key] = await later_access.read_declared(state.deps, stored) if stored else []
         await self.base_comparison.read(manifests)
 
         # The apply changes the claims, so these two are read from them first.

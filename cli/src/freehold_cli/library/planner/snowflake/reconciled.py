@@ -96,6 +96,7 @@ class Reconciled:
             reason=reason,
             notes=tuple(note for note in notes if note not in reason),
             is_retained=self._is_retained(),
+            adopts_grants=any(event.reason == Reason.ADOPTED and event.message == reason for event in self.events),
             effects=tuple(self.recorded.effects),
             paused_by=tuple(self._paused_by()),
             lockouts=tuple(writer.lockouts) if writer else (),

@@ -1,0 +1,1 @@
+"""A model test of `freehold apply` for two people and a pipeline."""

@@ -34,7 +34,9 @@ from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold_cli.commands.plan.command import EXIT_CHANGES, EXIT_FAIL_ON
 from freehold_cli.library.planner import online, session
+from freehold_cli.library.platform import DEFAULT_OUTPUT
 from freehold_cli.library.platform.plan_user import ACCOUNT_PRIVILEGE, PLAN_ROLE, PLAN_USER, PRIVILEGES
+from freehold_cli.library.platform.render import render
 from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.fakes.emulated_account import (
@@ -163,6 +165,18 @@ class Gate:
         asyncio.run(self.estate.settle())
         assert not self.estate.errors, self.estate.errors
 
+    def merge(self, manifests: Sequence[Manifest]) -> None:
+        """Apply the manifests of a pull request, and delete the other resources. They become the base."""
+        by_key = {Key(manifest["kind"], "n", manifest["metadata"]["name"]): manifest for manifest in manifests}
+        for key in self.estate.keys:
+            stored = self.estate.stored(key)["spec"]
+            if (manifest := by_key.pop(key, None)) is None:
+                self.estate.delete(key)
+            elif manifest["spec"] != stored:
+                self.estate.edit(key, **dict.fromkeys(stored) | manifest["spec"])
+        self._apply(list(by_key.values()))
+        self._base = manifests
+
     def by_hand(self, *statements: str) -> None:
         """Run statements as ACCOUNTADMIN, and let the controllers react to them."""
         for statement in statements:
@@ -240,6 +254,17 @@ def create_plan_role(account: SqlAccount) -> None:
             statements.append(f'GRANT {privilege} ON {scope} "{database}" TO ROLE {PLAN_ROLE}')
     for statement in statements:
         account.sql(statement)
+
+
+def write_checkout(folder: Path, source: str, earlier: Path | None = None) -> list[Manifest]:
+    """Write a platform file with its output and the ProviderConfig, and return the rendered manifests."""
+    existing = (earlier / DEFAULT_OUTPUT).read_text() if earlier else None
+    text = render(source, source_name="../platform.yaml", read_key=str, existing_output=existing).text
+    (folder / "manifests").mkdir(parents=True)
+    (folder / DEFAULT_OUTPUT).write_text(text)
+    (folder / "manifests/providerconfig.yaml").write_text(yaml.safe_dump(PROVIDER_CONFIG))
+    (folder / "platform.yaml").write_text(source)
+    return list(filter(None, yaml.safe_load_all(text)))
 
 
 def _with_provider_config(manifests: Sequence[Manifest]) -> Sequence[Manifest]:

@@ -113,7 +113,8 @@ def with_origins(manifests: Sequence[Manifest], outputs: Mapping[Path, Output]) 
         if source.inputs:
             source = replace(source, inputs=partial(_inputs_with_origins, source.inputs, outputs))
         elif output := by_file[source.file]:
-            source = replace(source, origin=partial(output.location, manifest["kind"], manifest["metadata"]["name"]))
+            origin = partial(output.location, manifest["kind"], manifest["metadata"]["name"])
+            source = replace(source, origin=origin, groups=output.rendered.groups)
         located.append(Manifest(manifest, source))
     return located
 

@@ -33,6 +33,7 @@ class Source:
         path: The index of a document in `text`, then the path of the value in that document.
         inputs: For the output of kustomize or Helm, returns the manifests of a kind that the value may come from.
         origin: For a manifest of `freehold render`, returns `FILE:LINE` of a field in the platform file.
+        groups: For such a manifest, the `Rendered.groups` of the platform file.
     """
 
     file: str
@@ -41,6 +42,7 @@ class Source:
     path: FieldPath = ()
     inputs: Callable[[str], Iterable[Manifest]] | None = None
     origin: Callable[[FieldPath], str] | None = None
+    groups: frozenset[str] = frozenset()
 
     def child(self, *steps: str | int) -> Source:
         """Return the place of a value inside this one."""
@@ -50,7 +52,11 @@ class Source:
         """Return `FILE:LINE` of a field of the value. A field that is not in the file gets the line of its parent."""
         if self.origin:
             return self.origin(steps)
-        return f"{self.file}:{self.first_line + find_line(self.text, (*self.path, *steps))}"
+        return f"{self.file}:{self.line(*steps)}"
+
+    def line(self, *steps: str | int) -> int:
+        """Return the number of the line of a field in `file`."""
+        return self.first_line + find_line(self.text, (*self.path, *steps))
 
 
 class Manifest(dict[str, Any]):
@@ -77,6 +83,11 @@ def locate(manifest: Mapping[str, Any], field_path: str = "") -> str:
 def is_generated(manifest: Mapping[str, Any]) -> bool:
     """Return True if a manifest comes from an output of `freehold render` that is up to date."""
     return isinstance(manifest, Manifest) and _original(manifest, ()).source.origin is not None
+
+
+def groups_of(manifest: Mapping[str, Any]) -> frozenset[str]:
+    """Return the groups of the platform file that a manifest is generated from. Any other manifest has none."""
+    return _original(manifest, ()).source.groups if isinstance(manifest, Manifest) else frozenset()
 
 
 def locate_value(manifest: Mapping[str, Any], value: str) -> str:

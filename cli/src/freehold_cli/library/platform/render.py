@@ -62,6 +62,7 @@ class Rendered:
         files: The resolved paths of the platform file and its key files. Empty after `render`.
         possible_renames: The objects that replace others without `previousName`, as `Schema A to B`.
         kind_warnings: The warnings of the kinds about the resources.
+        groups: The roles that `groups` names, and those with `existing: true`.
     """
 
     text: str
@@ -69,6 +70,7 @@ class Rendered:
     files: tuple[Path, ...] = ()
     possible_renames: tuple[str, ...] = ()
     kind_warnings: tuple[Problem, ...] = ()
+    groups: frozenset[str] = frozenset()
 
     def find_warnings(self) -> list[Problem]:
         """Return all warnings, in the order of their lines."""
@@ -128,8 +130,18 @@ def render(
         for kind, removed, added in find_possible_renames(existing, plain)
     )
     return Rendered(
-        format_output(source_name, plain), manifests, possible_renames=renames, kind_warnings=tuple(warnings)
+        format_output(source_name, plain),
+        manifests,
+        possible_renames=renames,
+        kind_warnings=tuple(warnings),
+        groups=_find_groups(platform),
     )
+
+
+def _find_groups(platform: Platform) -> frozenset[str]:
+    roles = platform.roles.values()
+    named = (str(item.value) for role in roles for item in role.node.get("groups").items)
+    return frozenset((*named, *(role.name for role in roles if role.is_existing)))
 
 
 def find_slips(

@@ -206,7 +206,7 @@ class _Pending:
     def take(self, found: Bitmap) -> Iterator[Principal]:
         """Return those of them that are in a set, which then are no longer pending."""
         if found & self._public:
-            found &= ~self._bitmaps.of_type("USER")
+            found &= ~(self._bitmaps.of_type("USER") | self._bitmaps.of_type("ROLE")) | self._public
         found &= self._remaining
         self._remaining &= ~found
         return self._bitmaps.decode(found)

@@ -1,7 +1,7 @@
 """The users, shares, applications and PUBLIC that break a rule, each with a path that shows how.
 
-A role is not judged, because it has no access until a user has it. A disabled user has no access either. If PUBLIC
-breaks a rule, the users who have the same access are not listed as well.
+A role is not judged, because it has no access until a user has it. Only a plan judges a group without users. A disabled
+user has no access either. If PUBLIC breaks a rule, the users who have the same access are not listed as well.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from freehold.snowflake.access.bitmaps import Bitmap
-from freehold.snowflake.access.graph import AccessGraph, Principals
+from freehold.snowflake.access.graph import AccessGraph, Principals, has_public
 from freehold.snowflake.access.listed_grant import PUBLIC, Principal
 from freehold_cli.library.rules.exposure import Access, Exposure
 from freehold_cli.library.rules.file import Rule, Rules
@@ -48,12 +48,12 @@ def with_direct_users(graph: AccessGraph, listed: Principals) -> Principals:
 class Judge:
     """Judges a graph by the rules of one file. It reads nothing."""
 
-    def __init__(self, rules: Rules, exposure: Exposure, affected: Iterable[Principal] | None = None) -> None:
-        """Only the `affected` principals are judged, so the graph needs to be complete only for them."""
+    def __init__(self, rules: Rules, exposure: Exposure, judged: Iterable[Principal] | None = None) -> None:
+        """The graph needs to be complete only for the `judged` principals, by default all that `is_judged`."""
         self._rules = rules
         self._exposure = exposure
         self._graph = graph = exposure.graph
-        self._judged = graph.bitmaps.encode(filter(is_judged, graph.principals if affected is None else affected))
+        self._judged = graph.bitmaps.encode(filter(is_judged, graph.principals) if judged is None else judged)
         self._administrators = self._allowed_by(rules.administrators)
         self._granters = self._allowed_by(rules.granters)
         self._access: dict[Rule, Access] = {}
@@ -67,14 +67,16 @@ class Judge:
         affected: Iterable[Principal],
         views: ViewDependencies | None = None,
         objects: Collection[tuple[str, ...]] = (),
+        groups: Collection[Principal] = (),
     ) -> Judge:
         """Return a judge of what the `affected` principals gain. The graphs are compared by name.
 
         A further object, privilege or power is a new violation also for a principal that already breaks the rule.
+        Each of the `groups` is judged as a user who has only that role.
         """
         principals = before.principals | after.principals
         exposure = Exposure(_with_principals(after, principals), views, objects, _with_principals(before, principals))
-        return cls(rules, exposure, affected)
+        return cls(rules, exposure, (each for each in affected if is_judged(each) or each in groups))
 
     def all_violations(self) -> list[Violation]:
         """Return the `violations` of each rule."""
@@ -117,7 +119,7 @@ class Judge:
         }
         of_public = held.get(PUBLIC)
         for principal, own in held.items():
-            if len(own) > limit and not (principal.type == "USER" and own == of_public):
+            if len(own) > limit and not (own == of_public and has_public(principal) and principal != PUBLIC):
                 paths = (AccessPath(graph.path(principal, frozenset({role}))) for role in own)
                 yield Violation(rule, principal, tuple(paths))
 

@@ -15,6 +15,7 @@ from freehold.base.sql import Sql
 from freehold.snowflake.client.driver import StatementResult
 from freehold_cli.commands.init.command import FILES
 from freehold_cli.library.options import DEFAULT_REPORT_ROLE
+from freehold_cli.library.platform.plan_user import PLAN_ROLE
 from freehold_cli.library.platform.render import render
 from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.clients.gate import WAREHOUSE, Gate, Manifest, Verdict
@@ -158,6 +159,22 @@ def test_gain_on_a_view_of_a_protected_table_breaks_the_rule(repository: Reposit
     (failure,) = verdict.json["ruleFailures"]
     assert (verdict.exit_code, failure["principals"]) == (1, ["JANE"])
     assert f"may read RAW.SHOP.CUSTOMERS through view {VIEW}, view ANALYTICS_DEV" in failure["message"]
+
+
+def test_login_that_may_read_the_dependencies_needs_no_file(tmp_path: Path) -> None:
+    repository = Repository(tmp_path)
+    estate = repository.gate.estate
+    estate.sql(f"GRANT DATABASE ROLE SNOWFLAKE.OBJECT_VIEWER TO ROLE {PLAN_ROLE}")
+    plan = repository.plan(platform("JANE: [SUPPORT]", "JANE: [SUPPORT, ANALYST]"), file=None).json
+    (failure,) = plan["ruleFailures"]
+    assert (failure["principals"], plan["viewsNotChecked"]) == (["JANE"], [])
+    assert f"through view {VIEW}" in failure["message"]
+    assert "in the last 3 hours" in plan["rulesNotChecked"][0]
+
+    estate.queries.clear()
+    repository.plan(platform(*READS_MARTS))
+    repository.plan(platform(*BEN_LEAVES), file=None)
+    assert "OBJECT_DEPENDENCIES" not in str(estate.queries)
 
 
 def test_view_is_followed_through_the_rename_of_its_schema(repository: Repository) -> None:

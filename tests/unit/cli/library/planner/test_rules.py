@@ -13,7 +13,7 @@ from freehold.snowflake.client.driver import StatementResult
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold_cli.commands.init.command import FILES
 from freehold_cli.library.platform.plan_user import ACCOUNT_PRIVILEGE, PLAN_ROLE
-from tests.harness.clients.gate import PROVIDER_CONFIG, Gate, Manifest, Verdict
+from tests.harness.clients.gate import PROVIDER_CONFIG, Gate, Manifest, Verdict, write_checkout
 from tests.harness.fakes.emulated_account import OUR_ROLE, SqlConnection
 from tests.harness.fakes.grants.granted_account import run_cli
 from tests.unit.cli.commands.report.test_rules import as_reviewer
@@ -60,6 +60,10 @@ BY_HAND = (
     "GRANT OWNERSHIP ON ROLE OWNED_ROLE TO ROLE HELPDESK",
     "GRANT IMPERSONATE ON USER IMPERSONATED TO ROLE HELPDESK",
     "GRANT OWNERSHIP ON USER ANA TO ROLE OWNER",
+    *(f"CREATE ROLE {name}" for name in ("OKTA_PROVISIONER", "NEW_GROUP", "OLD_GROUP")),
+    *(f"GRANT OWNERSHIP ON ROLE {name} TO ROLE OKTA_PROVISIONER" for name in ("NEW_GROUP", "OLD_GROUP")),
+    "CREATE USER LOCKED DISABLED = TRUE",
+    "GRANT ROLE OLD_GROUP TO USER LOCKED",
 )
 
 
@@ -162,6 +166,10 @@ BREAKING: dict[str, tuple[list[Manifest], str, str]] = {
     "access for an owned role": ([access("OWNED_ROLE", schemas=READ)], "Payroll", "DESK"),
     "enabled user": ([manifest("User", "gone", name="GONE", disabled=False)], "Payroll", "GONE"),
     "rename into the pattern": ([schema("open", "PAY_OPEN", previousName="OPEN")], "Payroll", "BEN"),
+    "group of SCIM without users": ([access("NEW_GROUP", schemas=READ)], "Payroll", "ROLE NEW_GROUP"),
+    "group of disabled users": ([access("OLD_GROUP", memberOf=["HR_MANAGER"])], "Payroll", "ROLE OLD_GROUP"),
+    "member without users": ([access("HR_MANAGER", members={"roles": ["EMPTY"]})], "Payroll", "ROLE EMPTY"),
+    "limited role for a group": ([access("NEW_GROUP", memberOf=["APPROVAL"])], "Approvers", "the first user"),
     "member of a limited role": ([member("APPROVAL", "KIM")], "Approvers", "KIM"),
     "second role": ([member("APPROVAL", "BEN")], "Duties", "BEN"),
 }
@@ -174,6 +182,7 @@ PASSING: dict[str, list[Manifest]] = {
     "member of SECURITYADMIN": [member("SECURITYADMIN", "KIM")],
     "other role for an owned user": [member("ANALYST", "OWNED")],
     "role without users": [access("EMPTY", schemas=READ)],
+    "other data for a group": [access("NEW_GROUP", schemas=[{"name": "HR.OPEN", "level": "Read"}])],
     "rename within the pattern": [schema("payroll", "PAY", previousName="PAYROLL")],
     "new schema": [schema("new", "PAY_2027")],
 }
@@ -238,6 +247,64 @@ def test_path_comes_first(gate: Gate, tmp_path: Path, output: str) -> None:
 def test_rules_of_the_base_apply(gate: Gate, tmp_path: Path, rules: str) -> None:
     ((broken, _),) = failures(check(gate, tmp_path, [access("ANALYST", schemas=READ)], rules, RULES))
     assert broken == "Payroll"
+
+
+def test_listed_group_without_users_passes(gate: Gate, tmp_path: Path) -> None:
+    rules = RULES.replace("[HR_MANAGER]", "[HR_MANAGER, NEW_GROUP]")
+    assert failures(check(gate, tmp_path, [access("NEW_GROUP", schemas=READ)], rules)) == []
+
+
+def test_group_is_not_named_beside_public(gate: Gate, tmp_path: Path) -> None:
+    ((_, path),) = failures(check(gate, tmp_path, [access("PUBLIC", schemas=READ)]))
+    assert path.startswith("ROLE PUBLIC")
+
+
+@pytest.mark.parametrize(
+    ("role", "expected"),
+    [
+        ("READER: {read: [HR.PAY], groups: [EMPTY]}", ["EMPTY"]),
+        ("READER: {read: [HR.PAY], groups: [IDLE]}", ["IDLE"]),
+        ("EMPTY: {read: [HR.PAY], existing: true}", ["EMPTY"]),
+        ("READER: {read: [HR.PAY], groups: [ANALYST]}", ["JO"]),
+        ("READER: {read: [HR.PAY], parentRole: EMPTY}", []),
+        ("USERADMIN: {read: [HR.PAY], existing: true}", []),
+    ],
+)
+def test_group_of_a_platform_file_is_judged_without_users(tmp_path: Path, role: str, expected: list[str]) -> None:
+    source = 'namespace: "n"\ndatabases: {HR: {schemas: [PAY]}}\nroles:\n  IDLE: {}\n'
+    existing = "existing: {roles: [EMPTY]}\n" if "parentRole" in role else ""
+    base = write_checkout(tmp_path / "base", source)
+    write_checkout(tmp_path / "head", f"{source}  {role}\n{existing}", tmp_path / "base")
+    (rules := tmp_path / "rules.yaml").write_text(RULES)
+    verdict = Gate(tmp_path, base, setup=SETUP).check_folders(
+        tmp_path / "head", tmp_path / "base", arguments=[f"--rules={rules}"]
+    )
+    assert [name for failure in verdict.json["ruleFailures"] for name in failure["principals"]] == expected
+
+
+@pytest.mark.parametrize("size", [1, 20])
+def test_answer_about_impersonation_does_not_depend_on_the_size_of_a_role(tmp_path: Path, size: int) -> None:
+    gate = create_gate(tmp_path)
+    users = [f"U{number}" for number in range(1, size)]
+    gate.by_hand(*(f"CREATE USER {user}" for user in users))
+    gate.by_hand(*(f"GRANT ROLE EMPTY TO USER {user}" for user in (*users, "IMPERSONATED")))
+    gate.estate.queries.clear()
+    rules = RULES.replace("[HR_MANAGER]", "[HR_MANAGER, EMPTY]")
+    verdict = check(gate, tmp_path, [access("EMPTY", schemas=READ)], rules)
+    assert (failures(verdict), "GRANTS ON USER" in str(gate.estate.queries)) == ([], False)
+    assert "who may impersonate" in verdict.json["rulesNotChecked"][0]
+    joiners = [access("HR_MANAGER", members={"users": [*users, "IMPERSONATED"]})]
+    ((_, path),) = failures(check(gate, tmp_path, joiners))
+    assert path.startswith("USER DESK")
+
+
+@pytest.mark.parametrize(("role", "is_named"), [("HR_MANAGER", True), ("ANALYST", False)])
+def test_leaver_of_a_listed_role_passes_and_is_not_checked(tmp_path: Path, role: str, is_named: bool) -> None:
+    gate = Gate(tmp_path, [*BASE, member(role, "OLD")], setup=SETUP)
+    gate.by_hand(*BY_HAND)
+    verdict = check(gate, tmp_path, [])
+    assert failures(verdict) == []
+    assert [f"after they leave {role}" in limit for limit in verdict.json["rulesNotChecked"]] == [True] * is_named
 
 
 def test_rules_of_the_base_apply_to_a_clone(gate: Gate, tmp_path: Path) -> None:

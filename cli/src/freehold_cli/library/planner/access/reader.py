@@ -42,7 +42,7 @@ from freehold_cli.library.planner.access.grants import ChangedGrants, is_new
 _SYSADMIN = Principal.role(("SYSADMIN",))
 _MAX_OBJECTS_WITH_SYSADMIN = 500
 """Most roles are below SYSADMIN, and its own listing can take minutes. That is worth this many listings of objects."""
-FEW_USERS = 16
+_FEW_USERS = 16
 """Up to this number, each user's own listing is read without counting the alternative."""
 
 
@@ -244,7 +244,7 @@ class AccessReader:
         If there are more users than roles, SHOW GRANTS OF each role is cheaper than SHOW GRANTS TO each user.
         """
         users = self._find_replaceable_users(principals)
-        if len(users) <= FEW_USERS:
+        if len(users) <= _FEW_USERS:
             return set(principals)
         roles_with_users = await self._list_roles_with_users()
         unread_roles = roles_with_users - self._members_by_role.keys()

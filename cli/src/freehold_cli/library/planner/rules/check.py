@@ -8,12 +8,13 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from freehold.base.identifiers import display_name
-from freehold.base.text import format_names, format_time
+from freehold.base.text import format_names
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.access.graph import AccessGraph, Privilege
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
 from freehold.snowflake.access.powers import MANAGE_SHARE_TARGET, owns_integration
 from freehold.snowflake.client.client import SnowflakeClient
+from freehold.snowflake.client.effects import Granted
 from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.grants.entries import matches_parts
 from freehold.snowflake.grants.grant import Grant
@@ -29,7 +30,9 @@ from freehold_cli.library.dry_run.reconciler import DryRun
 from freehold_cli.library.planner.access.grants import ChangedGrants, imported_privileges_as_usage
 from freehold_cli.library.planner.access.section import TAG, Account, group_by_account
 from freehold_cli.library.planner.request import PlanRequest, RuleFiles
+from freehold_cli.library.planner.rules.groups import find_groups
 from freehold_cli.library.planner.rules.inventory import read_unknown_names
+from freehold_cli.library.planner.rules.known_views import KnownViews, read_known_views
 from freehold_cli.library.planner.rules.moves import Move, find_moves
 from freehold_cli.library.planner.rules.places import ProtectedPlaces
 from freehold_cli.library.planner.rules.reader import BranchRules, RuleReader
@@ -52,8 +55,12 @@ from freehold_controllers.common.errors import ReconcileError
 
 _HIDDEN = "the plan's role sees only some objects and grants; plan with a role that has RESOLVE ALL"
 _NOT_READ = (
-    "{views}, and the privileges that a user holds directly on objects other than tables and views. "
-    "`freehold report --rules` checks them."
+    "{views}, the privileges that a user holds directly on objects other than tables and views, and who may "
+    "impersonate a user whose own roles stay the same. `freehold report --rules` checks them."
+)
+_LEFT_ROLES = (
+    "The access that users keep through other roles after they leave {roles}, which the rules allow. "
+    "`freehold report --rules` checks it."
 )
 _USERS_NOT_READ = "Who may impersonate the affected users, or add a credential to them."
 
@@ -101,12 +108,15 @@ async def check_rules(
                 return RuleResult([RuleFailure(_HIDDEN)])
             reader = AccountReader(snowflake, logins[0], await snowflake.current_session(logins[0]))
             nightly = request.nightly.of_account(account.key)
-            check = _AccountCheck(files, reader, run.snowflake.changes(logins[0]), request.progress, nightly)
-            unknown_by_account.append(names := await check.read_unknown_names())
-            missing_before.append(await check.read_missing_before() if allows_missing and names.errors else [])
+            changes = run.snowflake.changes(logins[0])
             declared = [grant for grant in existing if grant.account == account.key]
             gains = [line for line in access if line.account == account.key and line.risk is Risk.GAINS_ACCESS]
-            result = await check.judge(account, declared, gains)
+            may_gain = any((declared, gains, find_moves(changes), _has_grant(account)))
+            views = await read_known_views(nightly, reader, may_gain=may_gain) if files.patterns else None
+            check = _AccountCheck(files, reader, changes, request.progress, nightly, views)
+            unknown_by_account.append(names := await check.read_unknown_names())
+            missing_before.append(await check.read_missing_before() if allows_missing and names.errors else [])
+            result = await check.judge(account, declared, gains, find_groups(request.declared))
             failures += result.failures
             limits += result.limits
             unchecked += result.unchecked_views
@@ -117,6 +127,10 @@ async def check_rules(
     failures += (RuleFailure(error) for error in errors if error not in earlier)
     warnings = earlier + _in_all([unknown.warnings for unknown in unknown_by_account])
     return RuleResult(list(dict.fromkeys(failures)), warnings, list(dict.fromkeys(limits)), unchecked)
+
+
+def _has_grant(account: Account) -> bool:
+    return any(isinstance(effect, Granted) for effect in account.effects)
 
 
 def _in_all(messages: Sequence[Sequence[str]]) -> list[str]:
@@ -147,7 +161,13 @@ class _AccountCheck:
     """The check of one account."""
 
     def __init__(
-        self, files: RuleFiles, reader: AccountReader, changes: Changes, progress: Progress, nightly: Nightly
+        self,
+        files: RuleFiles,
+        reader: AccountReader,
+        changes: Changes,
+        progress: Progress,
+        nightly: Nightly,
+        views: KnownViews | None,
     ) -> None:
         self._files = files
         self._changes = changes
@@ -156,9 +176,9 @@ class _AccountCheck:
         self._listings = GrantReader(partial(read_cloned, changes, reader.query), reader.session.role)
         self._moves = find_moves(changes)
         self._nightly = nightly
-        recorded = nightly.parse_views() if files.patterns else None
-        self._knows_views = recorded is not None
-        self._places = ProtectedPlaces(files.patterns, with_moves(recorded or ViewDependencies(), self._moves))
+        self._views = views
+        dependencies = views.dependencies if views else ViewDependencies()
+        self._places = ProtectedPlaces(files.patterns, with_moves(dependencies, self._moves))
         self._branches = [BranchRules(files.own, renamed=True)] if files.own else []
         # Most pull requests leave the rules alone. Without new names, both files then mean the same.
         if files.base and (changes.names or not _have_same_rules(files.base, files.own)):
@@ -176,7 +196,11 @@ class _AccountCheck:
         return (await read_unknown_names(own, self._inventory, Changes(), ())).errors if own else []
 
     async def judge(
-        self, account: Account, existing: Iterable[ExistingGrant], gains: Iterable[AccessChange]
+        self,
+        account: Account,
+        existing: Iterable[ExistingGrant],
+        gains: Iterable[AccessChange],
+        groups: Collection[Principal],
     ) -> RuleResult:
         """Judge the plan, whose access section has the `gains`. Raise LoginFailed if the login is lost.
 
@@ -188,15 +212,17 @@ class _AccountCheck:
         )
         own = self._files.own.rules if self._files.own else ()
         entering = {move for rule in own for move in self._find_entering(rule)}
-        reader = RuleReader(grants, self._listings, self._progress, self._inventory, self._branches, self._places)
+        reader = RuleReader(
+            grants, self._listings, self._progress, self._inventory, self._branches, self._places, groups
+        )
         await reader.read_gains(declared.grants, entering)
         failures: list[RuleFailure] = []
         for branch in self._branches:
-            failures += self._find_violations(branch, grants, reader.judge_gains(branch))
+            failures += self._find_violations(branch, grants, reader)
         failures += self._find_leaving()
         gained = {privilege.grant for line in gains for privilege in line.changed}
         unchecked: list[str] = []
-        if self._files.patterns and not self._knows_views:
+        if self._files.patterns and self._views is None:
             on_views = list(filter(is_on_view, gained))
             on_views += await reader.read_views_behind(declared.grants)
             unchecked += describe_unchecked_gains(on_views, self._nightly)
@@ -205,12 +231,12 @@ class _AccountCheck:
         return RuleResult(failures, limits=list(self._find_limits(reader, gained)), unchecked_views=unchecked)
 
     def _find_limits(self, reader: RuleReader, gained: Collection[Grant]) -> Iterator[str]:
+        if left := sorted(role.name for role in reader.find_left_roles()):
+            yield _LEFT_ROLES.format(roles=format_names(left))
         if not reader.may_gain_data:
             return
         yield from describe_unlisted_gains(gained, self._files.patterns, self._places.views)
-        views = "Access through views and other dependent objects"
-        if self._knows_views and self._nightly.file:
-            views = f"Views that are newer than the nightly file of {format_time(self._nightly.file.taken_at)}"
+        views = self._views.missing if self._views else "Access through views and other dependent objects"
         yield _NOT_READ.format(views=views)
         if reader.lacks_user_powers:
             yield _USERS_NOT_READ
@@ -218,17 +244,21 @@ class _AccountCheck:
         if powers := sorted(str(Privilege(grant)) for grant in unread):
             yield f"The gain of {format_names(powers)}, with which its holder may be able to give itself access."
 
-    def _find_violations(self, branch: BranchRules, grants: ChangedGrants, of_gains: Judge) -> Iterator[RuleFailure]:
+    def _find_violations(self, branch: BranchRules, grants: ChangedGrants, reader: RuleReader) -> Iterator[RuleFailure]:
         """Yield the new violations of a branch's rules. All access to data that enters a rule is new to that rule."""
         before, after = grants.named_graphs(renamed=branch.renamed)
+        of_gains, groups = reader.judge_gains(branch), reader.name_empty_groups(branch)
         for rule in branch.rules.rules:
             judge = of_gains
             if branch.renamed and (entering := self._find_entering(rule)):
                 earlier, places = _without(before, entering), self._places
-                judge = Judge.of_gains(branch.rules, earlier, after, after.principals, places.views, places.sources)
+                judge = Judge.of_gains(
+                    branch.rules, earlier, after, after.principals, places.views, places.sources, groups
+                )
             violations = judge.violations(rule if branch.renamed else self._with_clones(rule))
             for group in group_by_role(violation.paths for violation in violations):
-                yield RuleFailure(str(group), rule.name, tuple(principal.name for principal in group.principals))
+                message = f"{group}, for the first user of that group" if group.principals[0] in groups else str(group)
+                yield RuleFailure(message, rule.name, tuple(principal.name for principal in group.principals))
 
     def _with_clones(self, rule: Rule) -> Rule:
         """Return a rule of the base that also covers the plan's clones of its objects, which it could not name."""

@@ -22,6 +22,7 @@ from freehold.snowflake.access.powers import Powers, controlled_by, is_power
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.grants.rows import is_shared_database
 from freehold.snowflake.kinds.all_kinds import kind_of
+from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold_cli.library.account.grant_listings import GrantReader, Listing
 from freehold_cli.library.account.grants import STEP
 from freehold_cli.library.account.hierarchy import read_owners
@@ -29,7 +30,7 @@ from freehold_cli.library.account.inventory import Inventory, is_system_database
 from freehold_cli.library.account.reader import Progress
 from freehold_cli.library.dry_run.changes import ObjectName
 from freehold_cli.library.planner.access.grants import ChangedGrants, is_new
-from freehold_cli.library.planner.access.reader import FEW_USERS, AccessReader, is_existing_user
+from freehold_cli.library.planner.access.reader import AccessReader, is_existing_user
 from freehold_cli.library.planner.rules.inventory import list_tables
 from freehold_cli.library.planner.rules.moves import Move, find_moves
 from freehold_cli.library.planner.rules.places import ProtectedPlaces
@@ -55,7 +56,7 @@ class RuleReader(AccessReader):
 
     Attributes:
         may_gain_data: The plan makes a grant or enables a user, and there is a rule with `objects`.
-        lacks_user_powers: The privileges on the affected users were not read, except their ownership.
+        lacks_user_powers: The privileges on a user that the plan names could not be read, except its ownership.
     """
 
     def __init__(
@@ -66,11 +67,15 @@ class RuleReader(AccessReader):
         inventory: Inventory,
         branches: Sequence[BranchRules],
         places: ProtectedPlaces,
+        groups: Collection[Principal],
     ) -> None:
+        """`groups` are those of the manifests, with the names after the plan."""
         super().__init__(grants, listings, progress)
         self._inventory = inventory
         self._branches = branches
         self._places = places
+        self._groups = groups
+        self._empty_groups = set[Principal]()
         self._open = {pattern for branch in branches for pattern, _ in branch.rules.patterns}
         self._existing_roles: dict[Container, set[Container]] = {}
         self.may_gain_data = False
@@ -92,14 +97,16 @@ class RuleReader(AccessReader):
         await self._read_above(self._find_named_roles())
         await self._read_allow_lists(grants.affected, lambda rule: not rule.objects)
         grants.disabled.update(parse_disabled(await self._list_users()))
+        await self._read_empty_groups(grants.affected)
         self.may_gain_data = bool(self._open) and (bool(entering) or grants.has_gains)
         may_reach_data = any(self._is_relevant(listed.grant) for listed in grants.changed)
         if not (self._open and (may_reach_data or grants.changed_principals)):
             return
-        controllers = await self._read_controllers()
         reached = await self._read_reached_patterns()
         self._close_all_but(reached)
         if reached:
+            controllers = await self._read_controllers()
+            await self._read_empty_groups(controllers)
             grants.affected |= _principals_of(await self._read_judged(controllers - grants.affected, for_powers=True))
         judged = await self._read_judged(grants.affected)
         self._close_all_but(pattern for rule in judged for pattern in rule.objects)
@@ -111,7 +118,48 @@ class RuleReader(AccessReader):
         grants = self._grants
         before, after = grants.named_graphs(renamed=branch.renamed)
         affected = {grants.display_principal(principal, renamed=branch.renamed) for principal in grants.affected}
-        return Judge.of_gains(branch.rules, before, after, affected, self._places.views, self._places.sources)
+        places = self._places
+        return Judge.of_gains(
+            branch.rules, before, after, affected, places.views, places.sources, self.name_empty_groups(branch)
+        )
+
+    def name_empty_groups(self, branch: BranchRules) -> set[Principal]:
+        """Return the groups without an enabled user that the plan may affect, with the names of a branch."""
+        return {self._grants.display_principal(group, renamed=branch.renamed) for group in self._empty_groups}
+
+    async def _read_empty_groups(self, principals: Iterable[Principal]) -> None:
+        """Record the groups without an enabled user among some principals. Each role that SCIM owns is a group too."""
+        grants = self._grants
+        roles = [principal for principal in principals if principal.type == "ROLE"]
+        listing = await self._inventory.objects(kind_of("ROLE")) if roles else ()
+        of_scim = {listed.parts for listed in listing if listed.owner in SCIM_PROVISIONER_ROLES}
+        groups = {role for role in roles if role.parts in of_scim or grants.display_principal(role) in self._groups}
+        if not groups:
+            return
+        if unread := groups - self._members_by_role.keys():
+            await self._progress.map(STEP, self._read_members, unread & await self._list_roles_with_users())
+        _, after = grants.named_graphs()
+        for group in groups:
+            members = {listed.grantee for listed in after.members_of(grants.display_principal(group))}
+            if all(member.type != "USER" or member in after.disabled for member in members):
+                self._empty_groups.add(group)
+
+    def find_left_roles(self) -> set[Principal]:
+        """Return the roles of allow-lists that the plan takes from a user, or drops.
+
+        ANA leaves HR_MANAGER, and still reads payroll through LEGACY. She then breaks the rule without any gain. That
+        must not stop her removal, so the plan only says that it has not checked it.
+        """
+        grants = self._grants
+        _, after = grants.graphs()
+        of_users = (listed for listed in grants.changed if listed.grantee.type == "USER")
+        left = {each.granted_role for each in of_users if each.granted_role not in after.roles_of(each.grantee)}
+        left.update(grants.changed_principals)
+        allowed = set[Principal]()
+        for rules, renamed in self._branches:
+            listed = {*rules.administrators, *rules.granters, *(each for rule in rules.rules for each in rule.only)}
+            allowed |= {role for role in left if role and grants.display_principal(role, renamed=renamed) in listed}
+        return {grants.display_principal(role) for role in allowed if role.is_role}
 
     def _only_removes_members(self) -> bool:
         """Return True if the plan only revokes roles, and disables or drops users.
@@ -169,13 +217,14 @@ class RuleReader(AccessReader):
         grants = self._grants
         before, _ = grants.graphs()
         seen = before.heirs([SECURITYADMIN])
+        named = {*grants.changed_principals, *(listed.grantee for listed in grants.changed)}
         controllers = set[Principal]()
         pending = grants.affected - seen
         while pending:
             seen |= pending
             existing = {principal for principal in pending if not is_new(principal)}
             grants.add_listed(await read_owners(self._inventory, existing))
-            await self._read_powers_on_users([principal for principal in existing if principal.type == "USER"])
+            await self._read_powers_on_users([principal for principal in existing & named if principal.type == "USER"])
             powers = Powers(grants.graphs()[1])
             holders = {listed.grantee for principal in pending for listed in powers.over(principal)}
             above = await self._read_above(holders)
@@ -184,10 +233,10 @@ class RuleReader(AccessReader):
         return controllers
 
     async def _read_powers_on_users(self, users: Sequence[Principal]) -> None:
-        """Read the privileges on a few users. No listing has those on all of them."""
-        if len(users) > FEW_USERS:
-            self.lacks_user_powers = True
-            return
+        """Read the privileges on the users that the plan names, such as a joiner.
+
+        Each user takes a statement. So the users of a role that gains access are left to the report, however few.
+        """
         targets = [Grant("", *user) for user in users]
         await self._read_grants_on(targets)
         hidden = self._listings.hidden.intersection(map(Listing.on, targets))
@@ -284,7 +333,7 @@ class RuleReader(AccessReader):
     async def _read_judged(self, principals: Iterable[Principal], *, for_powers: bool = False) -> _Judged:
         """Return for each open rule those of some principals whose access, or whose powers, it does not allow."""
         grants = self._grants
-        candidates = list(filter(is_judged, principals))
+        candidates = [principal for principal in principals if is_judged(principal) or principal in self._empty_groups]
         await self._read_allow_lists(candidates, self._is_open)
         judged: _Judged = {}
         for rules, renamed in self._branches if candidates and self._open else ():

@@ -1,6 +1,6 @@
 """The views that the rules of a plan follow, and the changes of views that they cannot check. Pure.
 
-"View" means every type that can read other objects. Their sources are known only from the nightly file.
+"View" means every type that can read other objects. known_views.py reads their sources.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from freehold.snowflake.access.listed_grant import PUBLIC, ListedGrant, Principa
 from freehold.snowflake.client.effects import Created, Renamed
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.kinds.all_kinds import KINDS
+from freehold.snowflake.role_script import VIEWS_DATABASE_ROLE
 from freehold_cli.library.account.nightly import Nightly
 from freehold_cli.library.planner.review.snowflake import find_risks
 from freehold_cli.library.planner.rules.moves import Move
@@ -69,7 +70,8 @@ def describe_unchecked_gains(grants: Iterable[Grant], nightly: Nightly) -> Itera
         problem = nightly.problem or "the nightly file lacks the dependencies of views"
         yield (
             f"The gain on {format_names(sorted(names))}, which may read protected objects: {problem}. "
-            "Run the nightly workflow, or use `--nightly` with a file of `freehold report --nightly-out`."
+            "Run the nightly workflow, use `--nightly` with a file of `freehold report --nightly-out`, or plan with a "
+            f"warehouse and a role that has the database role {VIEWS_DATABASE_ROLE}."
         )
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from selenium.webdriver.common.keys import Keys
 
@@ -62,7 +64,11 @@ def test_exports_have_one_value_in_a_cell_and_the_names_of_other_systems(page: P
     assert {row["Email"] for row in rows if row["User"] == "bo.li"} == {"bo@example.com"}
     held = {row["Role"]: (row["State"], row["Granted"], row["Through"]) for row in rows if row["User"] == "USER_7"}
     assert (held["TEAM"], held["READER"]) == (("disabled", "directly", ""), ("disabled", "inherited", "TEAM"))
+    paths = {row["Shortest path (there may be others)"] for row in rows}
+    assert "USER_7 → TEAM → READER" in paths
     credentials = page.export(USERS, "Export credentials")
+    origin = company().snapshot.account, f"{company().snapshot.taken_at:%Y-%m-%d %H:%M} UTC"
+    assert {(row["Account"], row["Read at"]) for row in (*rows, *credentials)} == {origin}
     assert [row["Credential"] for row in credentials if row["User"] == "bo.li"] == ["password"]
 
     page.visit("review", "inactive-users")
@@ -99,6 +105,27 @@ def test_filter_finds_what_the_search_finds_and_survives_back(page: Page) -> Non
     page.wait_for("Users")
     assert (page.rows(USERS), shown[0]["User"]) == (shown, "USER_19")
     assert page.find("input[type=search]").get_property("value") == "user_1"
+
+
+def test_filter_matches_a_phrase_within_one_cell(page: Page) -> None:
+    snapshot = company().snapshot
+    users = [user for user in snapshot.users if user.details]
+    enrolled = (
+        replace(user, details=user.details and replace(user.details, has_mfa=user.name != "JOE")) for user in users
+    )
+    page.open(replace(snapshot, users=tuple(enrolled)))
+    page.visit("users")
+
+    def found(query: str) -> set[str]:
+        page.filter(USERS, query)
+        return {row["User"] for row in page.rows(USERS)}
+
+    for query in ("not enrolled", "Not  Enrolled ", "no MFA", "without mfa"):
+        assert found(query) == {"JOE"}
+    for query in ("enrolled", "with MFA"):
+        assert found(query) == {user.name for user in users} - {"JOE"}
+    assert found("password enabled") == set()
+    assert found("bo.li, password, enabled") == {'"bo.li"'}
 
 
 def test_database_that_is_named_like_an_email_address_keeps_its_name(page: Page) -> None:

@@ -109,7 +109,10 @@ def test_user_and_rule_show_a_power_as_one(page: Page) -> None:
 
 def test_snapshots_of_earlier_releases_do_not_show_that_nobody_else_has_access(page: Page) -> None:
     for file in sorted(RELEASES.glob("*/snapshot.json")):
-        page.open(snapshot := load_snapshot(file.read_text()))
+        snapshot = load_snapshot(file.read_text())
+        if snapshot.follows_all_types:
+            continue  # since 0.2.0, a snapshot has all that these tables need
+        page.open(snapshot)
         table = next(each for each in snapshot.objects if each.type == "TABLE")
         page.visit("table", table.name)
         for title in ("Other access", POWERS):

@@ -57,13 +57,23 @@ def is_tracked(path: Path) -> bool:
     return not run_git(path.parent, "--literal-pathspecs", "ls-files", "--error-unmatch", "--", path.name).returncode
 
 
-def read_committed(path: Path, commit: str) -> str | None:
+def read_committed(folder: Path, name: str, commit: str) -> str | None:
     """Return the text that a file has in a commit, or None if the clone lacks the commit, or the commit the file."""
-    found = run_git(path.parent, "cat-file", "blob", f"{commit}:./{path.name}")
+    found = run_git(folder, "cat-file", "blob", f"{commit}:./{name}")
     return None if found.returncode else found.stdout
 
 
-def blame(path: Path, commit: str = "") -> dict[int, Change]:
+def list_files(folder: Path, name: str, commit: str = "") -> list[str]:
+    """Return the paths, relative to `folder`, of all files in its subfolder `name`.
+
+    They are those of a commit, or else those of the working tree that Git does not ignore.
+    """
+    listing = ("ls-tree", "-r", "--name-only", commit) if commit else ("ls-files", "-co", "--exclude-standard")
+    found = run_git(folder, "--literal-pathspecs", listing[0], "-z", *listing[1:], "--", f"{name}/")
+    return sorted(set(filter(None, found.stdout.split("\0"))))
+
+
+def blame(folder: Path, name: str, commit: str = "") -> dict[int, Change]:
     """Return the last change of each committed line of a file, in a commit or else in the working tree.
 
     The setting `blame.ignoreRevsFile` does not apply, because it would hide who has changed a line.
@@ -72,7 +82,7 @@ def blame(path: Path, commit: str = "") -> dict[int, Change]:
         OSError: Git has failed, for example because the file was never committed.
     """
     options = ("--incremental", "--no-textconv", "--encoding=UTF-8", "--no-ignore-revs-file")
-    found = run_git(path.parent, "blame", *options, *filter(None, [commit]), "--", path.name)
+    found = run_git(folder, "blame", *options, *filter(None, [commit]), "--", name)
     if found.returncode:
         raise OSError(f"git blame failed: {found.stderr.strip()}")
     changes: dict[str, Change] = {}

@@ -5,7 +5,9 @@ The steps wait with `demo.wait_for`, because `kubectl wait` and `helm --wait` wo
 
 import difflib
 import json
+import os
 import shutil
+import subprocess
 from collections.abc import Callable
 
 from freehold_devstack.cluster.api import Manifest
@@ -62,6 +64,8 @@ def install_platform(demo: AnyDemo) -> None:
     demo.run("freehold init .", max_lines=1)
     _write_file(demo, "platform.yaml")
     demo.run("freehold render")
+    _git(demo, "init", "--initial-branch=main")
+    _commit(demo, "Declare the platform")
     _apply(demo)
     demo.run("kubectl get roleaccess business-analyst --namespace data")
     demo.expect(_analysts(demo) == {"GRACE_KIM", "LIAM_MURPHY"}, "both people to have the role")
@@ -94,6 +98,7 @@ def review_plan(demo: AnyDemo) -> None:
 def apply(demo: AnyDemo) -> None:
     """Apply it"""
     since = len(demo.account.statements())
+    _commit(demo, "Resize the warehouse, and replace an analyst")
     _apply(demo)
     demo.expect(_show_changes(demo, since) == _CHANGES, "exactly the statements of the plan")
 
@@ -140,6 +145,7 @@ def review_access(demo: AnyDemo) -> None:
     demo.expect("password and no MFA 1 (high)" in output, "the finding of the intern's password")
     demo.expect("people have access to" in output and "no recorded use since" in output, "access without recorded use")
     demo.expect(not any(statement.is_write for statement in demo.account.statements(since)), "only reads")
+    demo.expect(" by Data Team on " in (demo.folder / REPORT.name).read_text(), "the commits that gave the grants")
     shutil.copyfile(demo.folder / REPORT.name, REPORT)
     REPORT.chmod(0o644)  # the browser's user must be able to read it after `sudo make demo-cluster`
 
@@ -179,6 +185,18 @@ def _apply(demo: AnyDemo) -> None:
     """Apply the repository. Only the start of its plan is printed."""
     output = demo.run("freehold apply --yes", max_lines=4)
     demo.expect("No resource reports a problem." in output, "all resources to be Ready")
+
+
+def _commit(demo: AnyDemo, message: str) -> None:
+    """Commit the platform, so that the report can name the line and the commit of each grant."""
+    _git(demo, "add", "--", ".gitignore", "platform.yaml", "rules.yaml", "manifests")
+    _git(demo, "-c", "user.name=Data Team", "-c", "user.email=data@example.com", "commit", f"--message={message}")
+
+
+def _git(demo: AnyDemo, *arguments: str) -> None:
+    """Run Git in the demo's folder. The user's own settings could ask for a signature, or run hooks."""
+    environment = {"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"}
+    subprocess.run(["git", *arguments], cwd=demo.folder, env=environment, check=True, capture_output=True)
 
 
 def _write_file(demo: AnyDemo, name: str) -> None:

@@ -41,12 +41,15 @@ async def ask_account(question: Question, login: Login) -> Answer:
     with show_progress() as progress:
         account = AccountGrants.of(login.reader, progress)
         found = await _read(question, login, account)
-    sources = Sources(await _read_resources(login), read_declaring_lines(utc_now()))
+    limits: list[str] = []
+    sources = Sources(await _read_resources(login), read_declaring_lines(utc_now(), limits))
     result = answer.build(question, found, sources)
     # A missing privilege or warehouse is a warning. Any other error is a gap, which has its own message.
     if not result.follows_views and DEPENDENCIES not in account.reader.failed:
         console.warning(WITHOUT_VIEWS)
-    return replace(result, problems=[str(gap) for gap in merge_by_cause(account.gaps)])
+    return replace(
+        result, limits=[*result.limits, *limits], problems=[str(gap) for gap in merge_by_cause(account.gaps)]
+    )
 
 
 async def _read(question: Question, login: Login, account: AccountGrants) -> answer.Found:

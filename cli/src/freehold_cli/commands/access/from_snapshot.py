@@ -30,7 +30,8 @@ from freehold_cli.library.views import Parts
 def ask_snapshot(question: Question, snapshot: Snapshot) -> Answer:
     """Return the answer. Exit if the subject is not found."""
     found = _find(question, snapshot)
-    lines = read_declaring_lines(snapshot.taken_at, snapshot.commit)
+    limits: list[str] = []
+    lines = read_declaring_lines(snapshot.taken_at, limits, snapshot.commit)
     result = answer.build(question, found, Sources(snapshot.resources_of if snapshot.has_cluster else None, lines))
 
     def draw() -> Node:
@@ -43,7 +44,7 @@ def ask_snapshot(question: Question, snapshot: Snapshot) -> Answer:
         result,
         draw=draw,
         document=lambda: {"snapshot": taken, **result.document()},
-        limits=[*_find_unknown(question, snapshot), *result.limits],
+        limits=[*_find_unknown(question, snapshot), *result.limits, *limits],
         problems=snapshot.incomplete,
     )
 

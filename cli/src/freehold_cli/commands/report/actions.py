@@ -1,4 +1,4 @@
-"""The steps that end a finding. What a resource declares is changed in its manifest, and not by hand."""
+"""The steps that end a finding. What the repository declares is changed there, and not by hand."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ def revoke(snapshot: Snapshot, grants: Iterable[ListedGrant]) -> Steps:
     steps = []
     for listed in grants:
         role = listed.granted_role
-        if resources := snapshot.resources_of(listed):
-            steps.append(_sentence(f"Remove {listed} from {_format(resources)}."))
+        if places := _find_places(snapshot, listed):
+            steps.append(_sentence(f"Remove {listed} from {places}."))
             continue
         if role and listed.grantee.type == "USER" and listed.grantor in SCIM_PROVISIONER_ROLES:
             # The owner of a group is also the grantor of a membership that was granted with MANAGE GRANTS.
@@ -30,6 +30,12 @@ def revoke(snapshot: Snapshot, grants: Iterable[ListedGrant]) -> Steps:
             )
         steps.append(_revoke(listed))
     return Steps(tuple(steps))
+
+
+def _find_places(snapshot: Snapshot, listed: ListedGrant) -> str:
+    """Return the lines that declare a grant, or else its resources, or "". A generated resource must not be edited."""
+    lines = snapshot.lines.of(listed) if snapshot.lines else ()
+    return format_names([line.place for line in lines] or snapshot.resources_of(listed), limit=None)
 
 
 def _revoke(listed: ListedGrant) -> Step:
@@ -53,8 +59,8 @@ def repeat_in_schema(snapshot: Snapshot, grants: Iterable[ListedGrant], schema: 
     steps = []
     for listed in grants:
         grant = listed.grant._replace(parts=schema)
-        if resources := snapshot.resources_of(listed):
-            steps.append(_sentence(f"Declare {listed._replace(grant=grant)}, beside {_format(resources)}."))
+        if places := _find_places(snapshot, listed):
+            steps.append(_sentence(f"Declare {listed._replace(grant=grant)}, beside {places}."))
         else:
             option = " WITH GRANT OPTION" if listed.grant_option else ""
             steps.append(Step(f"GRANT {grant.binding(listed.grantee.part)}{option};"))
@@ -69,10 +75,13 @@ def unset_password(user: User) -> Steps:
     return Steps((unset,))
 
 
-def drop_role(role: Securable, owned: int) -> Steps:
+def drop_role(snapshot: Snapshot, role: Securable, owned: int) -> Steps:
     """Return the step that drops a role. The role that drops it would get its objects, and run its tasks and code."""
     if owned:
         return Steps((_sentence(f"First transfer the ownership of its {pluralize(owned, 'object')} to another role."),))
+    memberships = snapshot.graph.members_of(role.principal) if snapshot.lines else ()
+    if places := sorted({_find_places(snapshot, listed) for listed in memberships} - {""}):
+        return Steps((_sentence(f"Remove it from {format_names(places, limit=None)}. Drop it if it then remains."),))
     if role.resources:
         return Steps((_sentence(f"Delete {_format(role.resources)}."),))
     return Steps((Step(f"DROP {role.type} {qualified(role.parts)};"),))

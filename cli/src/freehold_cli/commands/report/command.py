@@ -174,6 +174,8 @@ def _print_summary(
     if use := list(summarize_use(snapshot)):
         sections.append(Section("Recorded use", list(map(console.escape_unprintable, use))))
     notes = [WITHOUT_USER_PRIVILEGES] if snapshot.lacks_user_privileges else []
+    if snapshot.without_lines:
+        notes.append(snapshot.without_lines)
     if snapshot.views is None:
         notes.append(WITHOUT_VIEWS)
     sections.append(Section("Note", [*notes, *snapshot.notes, describe_source(snapshot)]))

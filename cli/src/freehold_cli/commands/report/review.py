@@ -18,7 +18,7 @@ from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
 from freehold_cli.commands.report import actions
 from freehold_cli.commands.report.finding import Cell, Finding, Path, PrincipalList, Rows, Severity, UsersOf
-from freehold_cli.commands.report.unused_access import find_unused_credentials
+from freehold_cli.commands.report.unused_credentials import find_unused_credentials
 from freehold_cli.library.account.gaps import Topic
 from freehold_cli.library.account.left_alone import why_left_alone
 from freehold_cli.library.account.provided_grants import is_provided_grant
@@ -172,7 +172,7 @@ def _without_mfa(snapshot: Snapshot) -> Finding:
     rows = Rows()
     for user, details in _visible_users(snapshot):
         if details.has_password and not (details.has_mfa or details.disabled):
-            facts = details.type or "not set", _last_login(details), _roles_of(snapshot, user)
+            facts = details.type or "not set", details.last_login_day, _roles_of(snapshot, user)
             rows.append((user.principal, *facts, actions.unset_password(user)))
     return Finding(
         "password-without-mfa",
@@ -199,7 +199,7 @@ def _inactive_users(snapshot: Snapshot) -> Finding:
             state = "disabled" if details.disabled else f"unused for {unused.days:,} days"
             grants = (each for each in snapshot.graph.grants_to(user.principal) if each.granted_role != PUBLIC)
             action = actions.revoke(snapshot, (listed for listed in grants if listed.granted_role))
-            rows.append((user.principal, state, _last_login(details), roles, action))
+            rows.append((user.principal, state, details.last_login_day, roles, action))
     return Finding(
         "inactive-users",
         Severity.MEDIUM,
@@ -222,10 +222,6 @@ def _describe_hidden_users(snapshot: Snapshot) -> str:
     if not hidden:
         return ""
     return f"Not known for {pluralize(len(hidden), 'user')} whose details the login cannot see: {format_names(hidden)}."
-
-
-def _last_login(details: UserDetails) -> str:
-    return details.last_login.date().isoformat() if details.last_login else "never"
 
 
 def _roles_of(snapshot: Snapshot, user: User) -> PrincipalList:
@@ -254,7 +250,7 @@ def _unheld_roles(snapshot: Snapshot) -> Finding:
         held_by = "nobody"
         if role.principal in of_anyone:
             held_by = "only administrators" if role.principal in of_enabled else "only disabled users"
-        action = actions.drop_role(role, len(_owned_by(graph, role)))
+        action = actions.drop_role(snapshot, role, len(_owned_by(graph, role)))
         rows.append((role.principal, held_by, UsersOf((role.principal,)), role.owner, role.comment, action))
     return Finding(
         "unheld-roles",

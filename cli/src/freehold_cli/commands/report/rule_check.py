@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from freehold.base.identifiers import join_exact
 from freehold.base.text import pluralize
 from freehold_cli.library.account.snapshot import WITHOUT_ALL_TYPES, Snapshot
 from freehold_cli.library.console import escape_unprintable
@@ -75,6 +76,23 @@ class RuleCheck:
 def _first(lines: Sequence[str]) -> list[str]:
     more = [f"and {len(lines) - _SHOWN:,} more, which are in the report"] if lines[_SHOWN:] else []
     return [*lines[:_SHOWN], *more]
+
+
+def state_rule(rule: Rule) -> str:
+    """Return a rule as a sentence, for a reader who has the report and not the rules file."""
+    if rule.never_together:
+        roles = _list(role.name for role in rule.never_together)
+        return f"Only the administrators may have more than one of the roles {roles}."
+    allowed = [f"the direct users of {each.name}" if each.is_role else each.name for each in sorted(rule.only)]
+    if rule.role:
+        subject = f"Only {_list(allowed)}" if allowed else "Nobody"
+        return f"{subject} may have the role {rule.role.name}."
+    return f"Only {_list([*allowed, 'the administrators'])} may have access to {_list(map(join_exact, rule.objects))}."
+
+
+def _list(names: Iterable[str]) -> str:
+    *first, last = names
+    return f"{', '.join(first)} and {last}" if first else last
 
 
 def check_rules(rules: Rules, snapshot: Snapshot) -> RuleCheck:

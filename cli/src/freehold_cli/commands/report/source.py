@@ -10,8 +10,9 @@ from freehold_cli.library import console
 from freehold_cli.library.account.login.progress import show_progress
 from freehold_cli.library.account.login.run import run_with_login
 from freehold_cli.library.account.snapshot import WITHOUT_ALL_TYPES, Snapshot
-from freehold_cli.library.manifests.clone import find_clone, read_declaring_lines
+from freehold_cli.library.manifests.clone import WITHOUT_PLATFORM_FILE, find_clone, read_declaring_lines
 from freehold_cli.library.options import LoginOptions
+from freehold_cli.library.platform.declaring_lines import DeclaringLines
 
 if TYPE_CHECKING:
     from freehold_cli.library.account.login.session import Login
@@ -30,10 +31,12 @@ def from_login(login: LoginOptions, earlier: Snapshot | None, options: ReportOpt
     snapshot = run_with_login(
         read, login, provider_config=options.provider_config, namespace=options.namespace, warehouse=options.warehouse
     )
-    if (clone := find_clone()) is None:
+    limits: list[str] = []
+    clone = find_clone(limits)
+    snapshot = replace(snapshot, commit=clone.head.commit if clone else "")
+    if options.output is not ReportFormat.HTML:
         return snapshot
-    lines = clone.read_lines(snapshot.taken_at) if options.output is ReportFormat.HTML else None
-    return replace(snapshot, commit=clone.head.commit, lines=lines)
+    return _with_lines(snapshot, clone.read_lines(snapshot.taken_at, limits) if clone else None, limits)
 
 
 def from_file(snapshot: Snapshot, earlier: Snapshot | None, options: ReportOptions) -> Snapshot:
@@ -48,7 +51,15 @@ def from_file(snapshot: Snapshot, earlier: Snapshot | None, options: ReportOptio
         return snapshot
     if snapshot.views is not None and not snapshot.follows_all_types:
         snapshot = replace(snapshot, notes=(WITHOUT_ALL_TYPES,))
-    return replace(snapshot, lines=read_declaring_lines(snapshot.taken_at, snapshot.commit))
+    limits: list[str] = []
+    return _with_lines(snapshot, read_declaring_lines(snapshot.taken_at, limits, snapshot.commit), limits)
+
+
+def _with_lines(snapshot: Snapshot, lines: DeclaringLines | None, limits: list[str]) -> Snapshot:
+    """Return a snapshot with the lines, or with the reason why it has none."""
+    if lines:
+        return replace(snapshot, lines=lines)
+    return replace(snapshot, without_lines=next(iter(limits), WITHOUT_PLATFORM_FILE))
 
 
 def _check_account(earlier: Snapshot | None, source: str, account: str, key: str) -> None:

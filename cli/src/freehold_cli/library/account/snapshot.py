@@ -83,6 +83,11 @@ class UserDetails:
     last_login: datetime | None = None
 
     @property
+    def last_login_day(self) -> str:
+        """The day of the last login, or `never`."""
+        return self.last_login.date().isoformat() if self.last_login else "never"
+
+    @property
     def flags(self) -> dict[str, bool]:
         """Whether the user has any credential of a type, by that type."""
         return {
@@ -174,7 +179,8 @@ class Snapshot:
         limits: A sentence for everything that even a complete snapshot lacks.
         rule_sentences: The sentences that `--rules` has added to `incomplete` and `limits`. Loading removes them.
         commit: The commit of the platform file's repository in which it was taken. Empty if there was none.
-        lines: The lines of the platform file that declare the grants. They are not stored. None if not known.
+        lines: The lines in the repository that declare the grants. They are not stored. None if not known.
+        without_lines: The reason why the `lines` are not known, if they were looked for.
         notes: The limits that are also printed in the summary, because this account has something new.
     """
 
@@ -208,12 +214,18 @@ class Snapshot:
     rule_sentences: tuple[str, ...] = ()
     commit: str = ""
     lines: DeclaringLines | None = field(default=None, compare=False)
+    without_lines: str = field(default="", compare=False)
     notes: tuple[str, ...] = field(default=(), compare=False)
 
     @property
     def title(self) -> str:
         """The account and the time, for an answer that is not about the present."""
         return f"snapshot of {self.account}, taken {self.taken_at.astimezone(UTC):%Y-%m-%d %H:%M} UTC"
+
+    @property
+    def has_sources(self) -> bool:
+        """True if the resources or the lines that declare the grants are known."""
+        return self.has_cluster or self.lines is not None
 
     @property
     def freehold_user(self) -> str:

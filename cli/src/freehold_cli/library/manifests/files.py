@@ -431,6 +431,11 @@ def _in_namespace(manifest: Manifest, namespace: str) -> Manifest:
     return Manifest({**manifest, "metadata": {**metadata, field: namespace}}, manifest.source)
 
 
+def parse_manifests(file: str, content: bytes) -> list[Manifest]:
+    """Return the readable manifests in the content of a file. It has none unless its suffix is that of manifests."""
+    return list(_objects(parse_documents(file, content, []), [])) if Path(file).suffix in _SUFFIXES else []
+
+
 def _objects(documents: Iterable[tuple[Any, Source]], errors: list[str]) -> Iterator[Manifest]:
     """Yield the documents, with each list replaced by its items. For kubectl, any document with `items` is a list."""
     for each, source in documents:

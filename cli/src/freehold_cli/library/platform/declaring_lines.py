@@ -1,11 +1,11 @@
-"""The lines of a platform file that declare a grant, each with its last change. Pure."""
+"""The lines of a platform file and its manifests that declare a grant, each with its last change. Pure."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from typing import NamedTuple
 
 from pydantic import ValidationError
@@ -34,22 +34,35 @@ _Declared = tuple[Grantee, Selector, int]
 
 
 class Line(NamedTuple):
-    """A line of the platform file. `change` is None if it is not committed."""
+    """A line of a file, whose path starts at the platform file's folder. `change` is None if it is not committed."""
 
     number: int
     change: Change | None
+    file: str = DEFAULT_SOURCE.name
 
     def to_json(self) -> dict[str, object]:
         """Return the fields for the output of the CLI."""
         commit, author, day = self.change or (None, None, None)
-        place = {"file": DEFAULT_SOURCE.name, "line": self.number}
+        place = {"file": self.file, "line": self.number}
         return {**place, "commit": commit, "author": author, "date": day and day.isoformat()}
 
+    @property
+    def place(self) -> str:
+        """`FILE:LINE`."""
+        return f"{self.file}:{self.number}"
+
     def __str__(self) -> str:
-        place = f"{DEFAULT_SOURCE}:{self.number}"
         if self.change is None:
-            return f"{place}, not committed"
-        return f"{place}, commit {self.change.commit[:_SHORT_COMMIT]} by {self.change.author} on {self.change.day}"
+            return f"{self.place}, not committed"
+        return f"{self.place}, commit {self.change.commit[:_SHORT_COMMIT]} by {self.change.author} on {self.change.day}"
+
+
+class DeclaredGrants(NamedTuple):
+    """Some grants, and the line that declares them."""
+
+    grantee: Grantee
+    selector: Selector
+    line: Line
 
 
 class DeclaringLines:
@@ -57,6 +70,9 @@ class DeclaringLines:
 
     The file is not checked as `render` does. A role that a later release refuses must not hide the others in an old
     commit.
+
+    Attributes:
+        without_line: The text for a grant that has no line.
     """
 
     def __init__(self, root: Node, changes: Mapping[int, Change], now: datetime) -> None:
@@ -64,6 +80,7 @@ class DeclaringLines:
         self._selectors = defaultdict[tuple[Grantee, Parts, str], list[tuple[Selector, Line]]](list)
         self._changes = changes
         self._now = now
+        self.without_line = f"not in {DEFAULT_SOURCE}"
         self._unindexed = defaultdict[Parts, list[Resource]](list)
         for resource in build_resources(read_platform(root, []), lambda _: "", []):
             self._unindexed[resource.parts].append(resource)
@@ -73,10 +90,18 @@ class DeclaringLines:
         for resource in self._unindexed.pop(role, ()):
             with suppress(InvalidName, ValidationError):
                 for grantee, selector, number in _find_declared(resource, self._now):
-                    # Without listings, a pattern selects only its own type. A level has one for each type.
-                    selected = selector.type if selector.is_pattern else namespace_class_of(selector.type)
-                    line = Line(number, self._changes.get(number))
-                    self._selectors[grantee, selector.prefix, selected].append((selector, line))
+                    self._add(grantee, selector, Line(number, self._changes.get(number)))
+
+    def add_manifests(self, declared: Iterable[DeclaredGrants]) -> None:
+        """Add the grants of the manifests that are not generated."""
+        for grants in declared:
+            self._add(*grants)
+            self.without_line = f"not in {DEFAULT_SOURCE} or a manifest"
+
+    def _add(self, grantee: Grantee, selector: Selector, line: Line) -> None:
+        # Without listings, a pattern selects only its own type. A level has one for each type.
+        selected = selector.type if selector.is_pattern else namespace_class_of(selector.type)
+        self._selectors[grantee, selector.prefix, selected].append((selector, line))
 
     def of(self, listed: ListedGrant) -> list[Line]:
         """Return the lines that declare a grant, the oldest first. Each schema of a role gives its database too."""
@@ -92,9 +117,14 @@ class DeclaringLines:
             for selected in {grant.type, namespace_class_of(grant.type)}
             for depth in range(len(grant.parts) + 1)
             for selector, line in self._selectors.get((listed.grantee, grant.parts[:depth], selected), ())
-            if selector.selects(grant, _WITHOUT_LISTINGS)
+            if selector.selects(grant, _WITHOUT_LISTINGS) and (not selector.only_later or _is_later(listed, line))
         }
-        return sorted(lines, key=lambda line: (line.change.day if line.change else date.max, line.number))
+        return sorted(lines, key=lambda line: (line.change.day if line.change else date.max, line.file, line.number))
+
+
+def _is_later(listed: ListedGrant, line: Line) -> bool:
+    """A future grant cannot have made a grant that is older than its line."""
+    return bool(listed.created_on and line.change and listed.created_on.astimezone(UTC).date() >= line.change.day)
 
 
 def describe_lines(lines: Sequence[Line]) -> str:

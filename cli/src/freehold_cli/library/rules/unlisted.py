@@ -52,7 +52,7 @@ def find_unlisted(graph: AccessGraph, views: ViewDependencies | None) -> dict[Pr
     owners: dict[Unlisted, set[Principal]] = {}
     for listed in graph.grants:
         grant = listed.grant
-        place = grant.parts if _owns_view_without_sources(grant, views) else find_unlisted_place(grant, views)
+        place = grant.parts if owns_view_without_sources(grant, views) else find_unlisted_place(grant, views)
         if place and place[0] not in graph.shared and not is_wide(grant):
             found = owners.setdefault(Unlisted(grant.type, place), set())
             if grant.privilege == OWNERSHIP:
@@ -66,7 +66,7 @@ def find_unlisted(graph: AccessGraph, views: ViewDependencies | None) -> dict[Pr
     return by_owners
 
 
-def _owns_view_without_sources(grant: Grant, views: ViewDependencies | None) -> bool:
+def owns_view_without_sources(grant: Grant, views: ViewDependencies | None) -> bool:
     """Snowflake lists no source of a view on `IDENTIFIER($name)`, and none of a new view for up to three hours.
 
     Freehold's own view of the recorded use is known to read no table of the account.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import cProfile
 import json
 import shlex
+import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -67,7 +68,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def lines_of(grantee: Principal, grant: Grant, now: datetime = NOW) -> list[str]:
-    lines = read_declaring_lines(now)
+    lines = read_declaring_lines(now, [])
     assert lines
     return [str(line) for line in lines.of(ListedGrant(grantee, grant))]
 
@@ -140,8 +141,75 @@ def test_file_that_cannot_be_read_is_a_warning(
     text: str, recorded: str | None, message: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     commit(text, "Jo", "2026-03-01")
-    assert read_declaring_lines(NOW, recorded) is None
+    limits: list[str] = []
+    assert read_declaring_lines(NOW, limits, recorded) is None
     assert message in capsys.readouterr().err
+    assert message in limits[0]
+
+
+MANIFESTS = """\
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantPrivilegesToAccountRole
+metadata: {name: warehouse}
+spec:
+  accountRoleRef: {name: analyst}
+  privileges: [USAGE]
+  onAccountObject: {objectType: WAREHOUSE, objectName: W}
+---
+kind: AccountRoleAssignment
+metadata: {name: invalid}
+spec: {roleRef: {name: missing}, toUser: [A]}
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: RoleAccess
+metadata: {name: more, namespace: data}
+spec:
+  roleName: ANALYST
+  members:
+    users:
+      - BEN
+    temporaryUsers: [{name: CY, until: "2027-01-10T00:00:00Z"}]
+---
+apiVersion: snowflake.freehold.dev/v1alpha1
+kind: GrantOwnership
+metadata: {name: owner}
+spec: {objectType: TABLE, objectName: SALES.RAW.ORDERS, accountRole: ANALYST}
+"""
+
+
+def test_grant_of_a_manifest_has_its_line_and_commit() -> None:
+    Path("platform.yaml").write_text(PLATFORM)
+    assert CliRunner().invoke(app, ["render"]).exit_code == 0
+    file = Path("manifests/more grants.yaml")
+    file.write_text(MANIFESTS.replace("objectName: W", "objectName: OLD"))
+    first = commit(PLATFORM, "Jo", "2026-03-01")
+    file.write_text(MANIFESTS)
+    second = commit(PLATFORM, "Kim", "2026-04-01")
+    usage, ownership = Grant("USAGE", "WAREHOUSE", ("W",)), Grant("OWNERSHIP", "TABLE", ("SALES", "RAW", "ORDERS"))
+    assert lines_of(ANALYST, usage) == [f"{file}:7, commit {second[:9]} by Kim on 2026-04-01"]
+    assert lines_of(ANALYST, ownership) == [f"{file}:26, commit {first[:9]} by Jo on 2026-03-01"]
+    assert lines_of(Principal.role(("OTHER",)), ownership) == []
+    assert [lines_of(Principal("USER", (user,)), MEMBERSHIP) for user in ("ANA", "BEN", "CY")] == [
+        [f"platform.yaml:11, commit {first[:9]} by Jo on 2026-03-01"],
+        [f"{file}:20, commit {first[:9]} by Jo on 2026-03-01"],
+        [],
+    ]
+    file.unlink()
+    assert lines_of(ANALYST, usage) == []
+    earlier = read_declaring_lines(NOW, [], first)
+    assert earlier
+    assert [line.number for line in earlier.of(ListedGrant(ANALYST, usage._replace(parts=("OLD",))))] == [5]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("reason", ["is not in a Git clone", "there is no platform.yaml here"])
+def test_report_says_why_it_has_no_lines(reason: str) -> None:
+    if "clone" in reason:
+        shutil.rmtree(".git")
+        Path("platform.yaml").write_text(PLATFORM)
+    result = run_cli(queried_account(), "report", has_cluster=False)
+    assert reason in " ".join(result.stdout.split())
+    assert reason in Path("freehold-report.html").read_text()
 
 
 @pytest.mark.slow
@@ -183,6 +251,7 @@ def test_question_about_a_past_night_needs_no_login(tmp_path: Path, monkeypatch:
         assert result.exit_code == 0, result.output
         shallow = offline(*question, snapshot=snapshot)
         assert (members(json.loads(shallow.stdout)), shallow.stderr) == ({"ANA": None, "BEN": None}, "")
+        assert "git fetch --unshallow" in json.loads(shallow.stdout)["limits"][-1]
 
     commit("# A comment\n" + PLATFORM.replace("ANA:", "BEN:"), "Lee", "2026-12-01")
     result = offline(*question, snapshot=snapshot)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from freehold_cli.commands.report.review import review
 from freehold_cli.commands.report.unused_access import review_use
 from freehold_cli.library.account.snapshot import Snapshot
 from freehold_cli.library.account.snapshot_file import dump_snapshot, load_snapshot
@@ -15,6 +16,7 @@ from freehold_cli.library.account.usage.record import SchemaUse
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import run_cli
 from tests.harness.fakes.recorded_use import day, queried_account, run_script
+from tests.unit.cli.library.planner.test_plan_role import PUBLIC_KEY
 
 RAW = ("SALES", "RAW")
 MARTS = ("SALES", "MARTS")
@@ -61,6 +63,7 @@ def test_snapshot_has_the_use_and_the_summary_counts_it() -> None:
     summary = " ".join(result.stderr.split())
     assert result.exit_code == 0
     assert f"Recorded use 2 people have access to 2 schemas with no recorded use since {day(100)}." in summary
+    assert "The record can judge 3 of 4 people with access. For the other 1, a lack of use is not known." in summary
     assert "Keys and tokens without recorded use 1 (low)" in summary
     assert snapshot.usage
     assert SchemaUse("BEN", RAW, day(2), day(20)) in snapshot.usage.of_user("BEN")
@@ -119,3 +122,55 @@ def test_unknown_use_is_one_line_and_changes_nothing_else(warehouse: str, reason
     before = load_snapshot(plain.stdout)
     after = replace(load_snapshot(result.stdout), usage=None, unused_credentials=None, taken_at=before.taken_at)
     assert dump_snapshot(after) == dump_snapshot(before)
+
+
+_VIEW = "VIEW SALES.RAW.OWN"
+_ON_MARTS = "SELECT ID FROM SALES.MARTS.REVENUE"
+
+
+def account_with_owner(name: str = _VIEW, definition: str = f"AS {_ON_MARTS}") -> Estate:
+    """Return `mixed_account`, in which BEN inherits the role that owns an object. The record lacks his use of MARTS."""
+    estate = mixed_account()
+    script = f"""
+    CREATE ROLE BUILDER; CREATE ROLE LEAD; GRANT ROLE BUILDER TO ROLE LEAD; GRANT ROLE LEAD TO USER BEN;
+    GRANT USAGE ON DATABASE SALES TO ROLE BUILDER; GRANT USAGE ON SCHEMA SALES.MARTS TO ROLE BUILDER;
+    GRANT SELECT ON VIEW SALES.MARTS.REVENUE TO ROLE BUILDER; CREATE {name} {definition};
+    GRANT OWNERSHIP ON {name} TO ROLE BUILDER
+    """
+    run_script(estate, script, days_ago=1)
+    return estate
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "definition", "is_listed"),
+    [
+        (_VIEW, f"AS {_ON_MARTS}", False),
+        ("FUNCTION SALES.RAW.OWN()", f"RETURNS NUMBER AS $${_ON_MARTS}$$", False),
+        (_VIEW, "AS SELECT 1 AS ID", False),
+        (_VIEW, "AS SELECT ID FROM SALES.RAW.ORDERS", True),
+        ("TABLE SALES.RAW.OWN", "(ID INT)", True),
+    ],
+    ids=["view", "function", "view without listed sources", "view on another schema", "table"],
+)
+def test_use_is_not_known_for_the_owner_of_a_view_on_the_schema(name: str, definition: str, is_listed: bool) -> None:
+    unused = find_unused(read_use(account_with_owner(name, definition)))
+    assert (("BEN", MARTS) in unused, ("ANA", RAW) in unused) == (is_listed, True)
+
+
+@pytest.mark.slow
+def test_any_view_may_read_the_schema_if_the_dependencies_are_not_known() -> None:
+    snapshot = read_use(account_with_owner(_VIEW, "AS SELECT ID FROM SALES.RAW.ORDERS"))
+    assert find_unused(replace(snapshot, views=None)) == {("ANA", RAW)}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("warehouse", "name"), [("W", "PUBLIC_KEY_1"), ("", "not known")])
+def test_keys_whose_use_is_not_known_have_their_holders_and_an_action(warehouse: str, name: str) -> None:
+    estate = queried_account()
+    key = "".join(line for line in PUBLIC_KEY.splitlines() if "-----" not in line)
+    run_script(estate, f"CREATE USER ETL TYPE = SERVICE RSA_PUBLIC_KEY = '{key}'", days_ago=200)
+    estate.warehouse = warehouse
+    (finding,) = (each for each in review(read_use(estate)) if each.key == "unused-credentials")
+    assert [tuple(map(str, row)) for row in finding.rows] == [("USER ETL", "key pair", name, "not known", "never")]
+    assert "LOGIN_HISTORY" in finding.action

@@ -24,7 +24,7 @@ from freehold.snowflake.access.graph import (
     is_provided_role,
 )
 from freehold.snowflake.access.listed_grant import PUBLIC, SYSTEM_DATABASE, ListedGrant, Principal
-from freehold.snowflake.grants.grant import CONTAINER_TYPES, Grant
+from freehold.snowflake.grants.grant import CONTAINER_TYPES, OWNERSHIP, Grant
 from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold.snowflake.sql.privileges import InvalidPrivilege, expand_all_privileges
 from freehold.snowflake.sql.securables import SECURABLES
@@ -36,11 +36,10 @@ from freehold_cli.commands.report.page.facts import NOT_KNOWN, Fact, describe_us
 from freehold_cli.commands.report.page.indexes import Indexes, Json
 from freehold_cli.commands.report.page.use import encode_use, find_last_days
 from freehold_cli.commands.report.page.ways import WayEncoder
-from freehold_cli.commands.report.rule_check import RuleCheck
+from freehold_cli.commands.report.rule_check import RuleCheck, state_rule
 from freehold_cli.library.account.left_alone import why_left_alone
 from freehold_cli.library.account.snapshot import WITHOUT_USER_PRIVILEGES, Securable, Snapshot, User
 from freehold_cli.library.planning.access_phrases import WRITING
-from freehold_cli.library.platform import DEFAULT_SOURCE
 from freehold_cli.library.platform.declaring_lines import describe_lines
 from freehold_cli.library.rules.exposure import Exposure
 from freehold_cli.library.rules.file import Rule
@@ -67,13 +66,14 @@ def build_data(
         "time": format_time(snapshot.taken_at),
         "login": f"user {snapshot.login_user} with role {snapshot.login_role}",
         "hasCluster": snapshot.has_cluster,
-        "hasSources": snapshot.has_cluster or snapshot.lines is not None,
+        "hasSources": snapshot.has_sources,
         "hasLines": snapshot.lines is not None,
         "hasViews": snapshot.views is not None,
         "followsAllTypes": snapshot.follows_all_types,
         "incomplete": snapshot.incomplete,
         "unread": snapshot.unread,
-        "limits": snapshot.limits,
+        "limits": [*filter(None, [snapshot.without_lines]), *snapshot.limits],
+        "withoutLines": snapshot.without_lines,
         "withoutUserPrivileges": WITHOUT_USER_PRIVILEGES if snapshot.lacks_user_privileges else "",
         "credentialSource": describe_source(snapshot),
         "howToGetGraphs": HOW_TO_GET_GRAPHS,
@@ -334,7 +334,12 @@ class _Encoder:
         if self._snapshot.lines is None or resources == "undeclared":
             return resources
         parts = (resources, describe_lines(self._snapshot.lines.of(listed)))
-        return "; ".join(filter(None, parts)) or ("built-in" if listed.built_in else f"not in {DEFAULT_SOURCE}")
+        if source := "; ".join(filter(None, parts)):
+            return source
+        if listed.grant.privilege == OWNERSHIP and not listed.grant.future:
+            # The entry that has created an object declares no grant on it.
+            return "the creator, or a transfer outside Git"
+        return "built-in" if listed.built_in else self._snapshot.lines.without_line
 
     def _resources(self, listed: ListedGrant) -> str:
         """Return the resources that declare a grant, or the reason that there are none. Empty without a cluster."""
@@ -375,6 +380,7 @@ class _Encoder:
             {
                 "name": rule.name,
                 "line": rule.line,
+                "statement": state_rule(rule),
                 "hasObjects": bool(rule.objects),
                 "isUncertain": bool(self._snapshot.incomplete or check.gaps),
                 "violations": by_rule[rule],
@@ -387,6 +393,9 @@ class _Encoder:
         encoded: Json = {"principals": [self._principals[each] for each in path.principals]}
         if path.privilege:
             encoded["privilege"] = self._texts[str(path.privilege)]
+            held = self._graph.grants_of(path.privilege) if self._snapshot.has_sources else ()
+            own = (each for each in held if (each.grantee, each.grant) == (path.principals[-1], path.privilege.grant))
+            encoded["source"] = self._texts[next(map(self._source, own), "")]
             encoded["on"] = self._objects[_key(path.privilege.grant)].index
         if path.is_power:
             encoded["isPower"] = True

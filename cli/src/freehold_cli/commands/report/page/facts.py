@@ -35,7 +35,7 @@ def describe_user(user: User, unknown_flags: Collection[str]) -> Iterator[Fact]:
     yield "Type", details.type or "not set"
     yield "Default role", details.default_role
     yield "Credentials", credentials or [NO_CREDENTIAL]
-    yield "MFA", "enrolled" if details.has_mfa else "not in Snowflake"
+    yield "MFA", "enrolled" if details.has_mfa else "not enrolled"
     yield "Last login", format_time(details.last_login) if details.last_login else "never"
 
 

@@ -39,7 +39,9 @@ def encode_use(
     return {
         "unknown": usage.unknown,
         "since": str(usage.since or ""),
-        "pairs": review.pairs,
+        "coverage": review.coverage,
+        "judged": sets[review.judged],
+        "notJudged": sets[review.not_judged],
         "people": sets[review.people],
         "reasons": [(bitmaps.indexes[principal], texts[reason]) for principal, reason in review.reasons.items()],
         "uses": list(uses.items()),
@@ -49,6 +51,7 @@ def encode_use(
                 "giving": sets[bitmaps.heirs(schema.grantees) & ~users | bitmaps.encode(schema.grantees)],
                 "having": sets[schema.having],
                 "unused": sets[schema.unused],
+                "owningViews": sets[schema.owning_views],
                 "reason": texts[schema.reason],
             }
             for schema in review.schemas

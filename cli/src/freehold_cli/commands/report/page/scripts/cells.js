@@ -54,7 +54,7 @@ const textOf = (cell) => readCell(cell)[0].text;
 const simplify = (text) => text.toLowerCase().replaceAll('"', "");
 const wordsOf = (query) => simplify(query).split(/\s+/).filter(Boolean);
 
-/** Return what a query is compared with. A word matches a part of any text or name, or a whole keyword or type. */
+/** Return what a search is compared with. A word matches a part of any text or name, or a whole keyword or type. */
 function searchable(texts, entities = [], keywords = []) {
   const aliases = (entity) => ["Display name", "Login name", "Email"].map((name) => entity.facts.get(name) ?? "");
   const names = entities.flatMap((entity) => [entity.name, ...aliases(entity).filter((each) => each !== NOT_KNOWN)]);
@@ -64,6 +64,23 @@ function searchable(texts, entities = [], keywords = []) {
 
 function isMatch(words, { text, keywords }) {
   return words.every((word) => text.includes(word) || keywords.includes(word));
+}
+
+const searchableEntity = (entity) => (entity.searchable ??= searchable([], [entity]));
+
+/** Return the phrases of a filter, which a comma and a space separate. */
+const phrasesOf = (query) => query.split(/,(?:\s|$)/).map((each) => wordsOf(each).join(" ")).filter(Boolean);
+
+/**
+ * Return true if one value of a row has a phrase, or is found by a search for it, or if a keyword starts with it.
+ * Otherwise `not enrolled` would find "is not shown" beside "enrolled". A negated phrase does not count either, or
+ * `enrolled` would find "not enrolled".
+ */
+function hasPhrase({ texts, entities, keywords }, phrase) {
+  const words = phrase.split(" ");
+  const isIn = (text) => text.split(phrase).slice(0, -1).some((before) => !/(^|\s)not $/.test(before));
+  return texts.some(isIn) || keywords.some((each) => `${each} `.startsWith(`${phrase} `)) ||
+    entities.some((entity) => isMatch(words, searchableEntity(entity)));
 }
 
 const NOT_KNOWN = "not known";

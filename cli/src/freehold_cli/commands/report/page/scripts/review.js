@@ -24,9 +24,11 @@ function overview() {
     const { since, rows, warnings } = report.changes;
     tiles.push(tile(["changes"], `Changes since ${since}`, rows.length, warnings.length > 0));
   }
-  if (report.use) tiles.push(tile(["use"], UNUSED_ACCESS, report.use.pairs, report.use.unknown || hasGap()));
-  // Every account has Snowflake's databases and one for each person. They would displace the company's own.
-  const startingPoints = databases.filter((database) => !/^"?(SNOWFLAKE(_|$)|USER\$)/.test(database.name));
+  if (report.use) tiles.push(tile(["use"], UNUSED_ACCESS, peopleIn("people").length, isUseUncertain()));
+  // The databases of Snowflake, of Freehold and of each person would displace the company's own.
+  const startingPoints = databases.filter((database) =>
+    !/^"?(SNOWFLAKE(_|$)|FREEHOLD_USAGE$|USER\$)/.test(database.name)
+  );
   const invitation = {
     title: "Who can read a table, and why?",
     description: [
@@ -49,6 +51,7 @@ function overview() {
         !report.rules && "Access rules, because the report was written without --rules.",
         !report.use && "Recorded use, because the account was read without --usage.",
         !report.hasCluster && "Undeclared grants and drift, because no cluster was read.",
+        report.withoutLines,
       ].filter(Boolean),
     ),
     limitCards(),

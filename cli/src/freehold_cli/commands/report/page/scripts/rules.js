@@ -40,7 +40,8 @@ function brokenRuleCard(rule, limit) {
   const section = tableCard({
     title: ruleTitle(rule),
     description: [
-      `Revoke a grant on each path, or change line ${line} of the rules file. The access may have further paths. `,
+      `${rule.statement} Remove a grant on each path where it is declared, or else revoke it. `,
+      `Or change line ${line} of the rules file. The access may have further paths. `,
       violations.some(({ paths }) => paths[0].isPower) && "List those who may give themselves access in mayGrant. ",
       rule.hasObjects && [summarizeUnlisted(unlistedOf(rule)), " ", COPIES],
     ],
@@ -52,9 +53,17 @@ function brokenRuleCard(rule, limit) {
       ["Name", (row) => link(subjectOf(row))],
       ["Type", (row) => (subjectOf(row) === PUBLIC ? "Role of everyone" : typeOf(subjectOf(row)))],
       ["Path", (row) => new Values(row.paths.map(accessPathLinks), { stacked: true })],
+      report.hasSources && ["Declared by", (row) => separated(row.paths.flatMap(describeSources), " ")],
     ],
   });
   return configure(section, { class: "card broken" });
+}
+
+/** Return a line for each grant on a path, with the resource or the line and the commit that declare it. */
+function describeSources({ principals: path, privilege, source }) {
+  const steps = grantsAlong(path.map((index) => principals[index])).map((edge) => [edge.to.name, edge]);
+  if (report.texts[source]) steps.push([report.texts[privilege].split(" ON ")[0], { source: report.texts[source] }]);
+  return steps.map(([name, grant]) => html("p", {}, `${name}: `, sourceOf(grant)));
 }
 
 function accessPathLinks({ principals: path, privilege, on, views, target, isPower }) {
@@ -71,5 +80,5 @@ function ruleView(name) {
   const rule = report.rules?.find((each) => each.name === name);
   if (!rule) return undefined;
   const result = isBroken(rule) ? brokenRuleCard(rule, LIST_ROWS) : unbrokenRulesCard([rule], LIST_ROWS);
-  return [pageTitle(ruleTitle(rule)), result, unlistedTable(unlistedOf(rule))];
+  return [pageTitle(ruleTitle(rule), !isBroken(rule) && rule.statement), result, unlistedTable(unlistedOf(rule))];
 }

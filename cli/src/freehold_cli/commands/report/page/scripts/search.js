@@ -8,7 +8,7 @@ function search(query) {
   if (!words.length) return [];
   const matches = [];
   for (const entity of entities.values()) {
-    if (entity.future || !isMatch(words, entity.searchable ??= searchable([], [entity]))) continue;
+    if (entity.future || !isMatch(words, searchableEntity(entity))) continue;
     const [word, name, lastPart] = [words.at(-1), simplify(entity.name), simplify(shortName(entity))];
     const criteria = [
       name === word,

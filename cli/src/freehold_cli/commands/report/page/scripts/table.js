@@ -16,7 +16,7 @@ const MORE_ROWS = 500;
  * @param {Content} [table.tools] Further controls beside the heading.
  * @param {string} [table.color] The class of the number of rows, such as `warning`.
  * @param {boolean} [table.uncertain] Rows may be missing. By default, that is so if the report has a gap.
- * @param {(row: Row) => string[]} [table.keywords] Further words by which the filter finds a row.
+ * @param {(row: Row) => string[]} [table.keywords] Further phrases by which the filter finds a row.
  * @param {() => string[][]} [table.exported] The headings and rows of the export, if they differ from the table's.
  * @template Row
  */
@@ -31,6 +31,7 @@ function tableCard(options) {
   const state = { query: "", limit: options.limit ?? FIRST_ROWS, ...history.state?.tables.get(title) };
 
   const filter = html("input", { type: "search", placeholder: "Filter", "aria-label": `Filter: ${title}` });
+  filter.title = "Finds a phrase within one cell. Separate several with a comma.";
   const headers = columns.map(([name], index) => {
     const click = () => change({ column: index, descending: state.column === index && !state.descending });
     return html("th", { scope: "col", "data-label": name }, button(name, click));
@@ -59,22 +60,27 @@ function tableCard(options) {
     records.sort((a, b) => compareText(sortKey(a), sortKey(b)) * (descending ? -1 : 1));
   }
 
-  function searchableOf(record) {
+  function contentOf(record) {
     const values = valuesOf(record).flat();
-    const entities = unique(values.flatMap((each) => each.entities));
-    return searchable(values.map((each) => each.text), entities, keywords(record.row));
+    return {
+      texts: values.map((each) => wordsOf(each.text).join(" ")),
+      entities: unique(values.flatMap((each) => each.entities)),
+      keywords: keywords(record.row).map(simplify),
+    };
   }
 
   function draw(maximum) {
-    const words = wordsOf(state.query);
-    const matching = records.filter((each) => !words.length || isMatch(words, each.searchable ??= searchableOf(each)));
+    const phrases = phrasesOf(state.query);
+    const matching = records.filter((each) =>
+      phrases.every((phrase) => hasPhrase(each.content ??= contentOf(each), phrase))
+    );
     const shown = matching.slice(0, maximum);
     const cellsOf = ({ row }) => columns.map(([name, cell]) => html("td", { "data-label": name }, display(cell(row))));
     fill(body, shown.map((each) => html("tr", {}, cellsOf(each))));
-    const filtered = words.length > 0 &&
+    const filtered = phrases.length > 0 &&
       `. ${formatNumber(matching.length)} found by the filter “${state.query.trim()}”`;
     fill(progress, `${formatNumber(shown.length)} of ${count(rows.length, "row")}`, filtered);
-    fill(save, words.length ? `Export all ${count(rows.length, "row")}` : "Export CSV");
+    fill(save, phrases.length ? `Export all ${count(rows.length, "row")}` : "Export CSV");
     more.hidden = shown.length === matching.length;
     footer.hidden = shown.length === rows.length;
   }
@@ -109,6 +115,11 @@ function spread(cells) {
   return rows.length ? rows : [single];
 }
 
+/** Add the account and the time to an export that is compared with other records, and so leaves the report behind. */
+function withOrigin([headings, ...rows]) {
+  return [[...headings, "Account", "Read at"], ...rows.map((row) => [...row, report.account, report.time])];
+}
+
 /**
  * Return a field of RFC 4180. An apostrophe keeps a spreadsheet from running text as a formula. A spreadsheet that
  * expects semicolons also starts a cell after each one inside a field.
@@ -124,7 +135,8 @@ function saveCsv(title, uncertain, rows) {
   const name = [...unique([document.querySelector("h1").textContent, title]), uncertain ? "incomplete" : ""].join(" ");
   const lines = rows.map((row) => `${row.map(csvField).join(",")}\r\n`);
   const href = URL.createObjectURL(new Blob(["\ufeff", lines.join("")], { type: "text/csv" }));
-  const words = name.toLowerCase().match(/[\p{L}\p{N}_]+/gu);
-  html("a", { href, download: `${words.join("-").slice(-120)}.csv` }).click();
+  const slug = (text) => text.toLowerCase().match(/[\p{L}\p{N}_]+/gu).join("-");
+  const origin = slug(`${report.account} ${report.time.split(" ")[0]}`);
+  html("a", { href, download: `${origin}-${slug(name).slice(-120)}.csv` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

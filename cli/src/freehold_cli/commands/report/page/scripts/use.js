@@ -2,6 +2,7 @@
 
 const NO_RECORDED_USE = `no recorded use since ${report.use?.since}`;
 const MAYBE_YOUNGER = "the access may be younger than the record";
+const OWNS_VIEW = "a role of the user owns a view that may read the schema";
 const USE_IS_A_HINT = "A lack of recorded use is only a hint. A query of a view counts for the view's schema alone, " +
   "and a yearly job may not have run in this period.";
 
@@ -65,32 +66,48 @@ function judgeUse(principal, schema) {
   }
   if (!hasAccess) return undefined;
   if (isInReview("unused", principal, schema)) return { principal, schema, rank: 0, lastUsed: NO_RECORDED_USE };
-  const note = useReasons.get(principal) || report.texts[schemaReviews.get(schema).reason] || MAYBE_YOUNGER;
+  const note = useReasons.get(principal) || (isInReview("owningViews", principal, schema) && OWNS_VIEW) ||
+    report.texts[schemaReviews.get(schema).reason] || MAYBE_YOUNGER;
   return { principal, schema, rank: 2, lastUsed: badge(NOT_KNOWN, "warning"), note };
 }
 
-/** Return `{user, schemas, givers}` for each person and set of roles. A row for each schema could be millions. */
-function findUnusedAccess() {
-  const reviews = [...schemaReviews];
-  return principals.filter((each) => isInSet(report.use.people, each)).flatMap((user) => {
-    const granted = grantedTo(user);
-    const own = reviews.filter(([, review]) => isInSet(review.unused, user));
-    const groups = groupBy(own, ([, { giving }]) => granted.map((each) => Number(isInSet(giving, each))).join(""));
-    return [...groups.values()].map((group) => {
-      const schemas = group.map(([schema]) => schema);
-      return { user, schemas, givers: findGivers(user, schemas[0], granted).map(roleCell) };
-    });
-  });
+const peopleIn = (set) => principals.filter((each) => isInSet(report.use[set], each));
+const schemasOf = (set, principal) => [...schemaReviews.keys()].filter((each) => isInReview(set, principal, each));
+
+/** Return the columns with the schemas in whose `set` a user is. A row for each schema could be millions. */
+function accessColumns(set) {
+  function givers(user) {
+    const schemas = schemasOf(set, user);
+    return grantedTo(user).filter((role) => schemas.some((schema) => isInReview("giving", role, schema)));
+  }
+  return [
+    ["Schemas", (user) => new Values(schemasOf(set, user), { noun: "schema", limit: 8 })],
+    ["Roles that give the access", (user) => new Values(givers(user).map(roleCell))],
+    factColumn("Last login"),
+  ];
 }
 
-function exportUnusedAccess(rows) {
-  const lines = rows.flatMap(({ user, schemas, givers }) => {
+/** Return a row for each user, schema and role. `last` is the heading and the cell of one further column. */
+function exportAccess(users, set, [heading, cell]) {
+  const lines = users.flatMap((user) => {
     const identity = [user, user.facts.get("Email") ?? ""].map(textOf);
-    const roles = givers.map(textOf);
-    return schemas.map(textOf).flatMap((schema) => roles.map((role) => [...identity, schema, role, NO_RECORDED_USE]));
+    const rest = [cell(user), factOf(user, "Last login")].map(textOf);
+    const granted = grantedTo(user);
+    return schemasOf(set, user).flatMap((schema) =>
+      findGivers(user, schema, granted).map((role) => [...identity, textOf(schema), textOf(roleCell(role)), ...rest])
+    );
   });
-  return [["User", "Email", "Schema", "Role", "Last used"], ...lines];
+  return withOrigin([["User", "Email", "Schema", "Role", heading, "Last login"], ...lines]);
 }
+
+/** Return a table with one row for each user, so that its number is a number of people. */
+function accessTable({ rows, set, last, ...table }) {
+  const columns = [["User", (user) => user], ...accessColumns(set), last];
+  return tableCard({ ...table, rows, columns, limit: LIST_ROWS, exported: () => exportAccess(rows, set, last) });
+}
+
+/** A zero among the few who were judged must not look like a result for all. */
+const isUseUncertain = () => Boolean(report.use.unknown) || hasGap() || peopleIn("notJudged").length > 0;
 
 function useView() {
   if (!report.use) return undefined;
@@ -98,27 +115,42 @@ function useView() {
   const credentials = findingPages.find((each) => each.href === hrefTo(["review", "unused-credentials"]));
   const title = pageTitle(UNUSED_ACCESS, credentials && ["See also: ", findingLink(credentials), "."]);
   if (unknown) return [title, tableCard({ title: "Recorded use", description: unknown, rows: [], uncertain: true })];
-  const rows = findUnusedAccess();
+  const lastLogin = (user) => textOf(factOf(user, "Last login")).replace("never", "");
+  const notJudged = peopleIn("notJudged").sort((a, b) => compareText(lastLogin(a), lastLogin(b)));
+  const viewOwners = peopleIn("judged").filter((user) => schemasOf("owningViews", user).length > 0);
   return [
     title,
-    tableCard({
+    configure(card({ title: "Who was judged", description: report.use.coverage }), { class: "card answer" }),
+    accessTable({
       title: `No recorded use since ${since}`,
       description: [
-        `${count(report.use.pairs, "pair")} of a person and a schema. `,
-        "The person can read or write a table or view in the schema, and had access before that date. ",
+        "Each person can read or write a table or view in these schemas, and had access before that date. ",
         `${USE_IS_A_HINT} Ask the person before you change the access. `,
         "The export has a row for each person, schema and role. ",
         report.withoutUserPrivileges,
       ],
-      rows,
-      limit: LIST_ROWS,
-      exported: () => exportUnusedAccess(rows),
-      columns: [
-        ["User", (row) => row.user],
-        ["Schemas", (row) => new Values(row.schemas, { noun: "schema", limit: 8 })],
-        ["Roles that give the access", (row) => new Values(row.givers)],
-        ["Last used", () => NO_RECORDED_USE],
-      ],
+      rows: peopleIn("people"),
+      uncertain: isUseUncertain(),
+      set: "unused",
+      last: ["Last used", () => NO_RECORDED_USE],
+    }),
+    notJudged.length > 0 && accessTable({
+      title: "People who were not judged",
+      description: "The record cannot show whether they use their access. The oldest login is first. Ask each person " +
+        "whether the access is still needed.",
+      rows: notJudged,
+      color: "warning",
+      set: "having",
+      last: ["Reason", (user) => useReasons.get(user)],
+    }),
+    viewOwners.length > 0 && accessTable({
+      title: "Access that a view may need",
+      description: "A view reads with the privileges of its owner, and the record does not show that. If the role " +
+        "loses these schemas, its views may stop working.",
+      rows: viewOwners,
+      color: "warning",
+      set: "owningViews",
+      last: ["Reason", () => OWNS_VIEW],
     }),
     unknownUseTable(),
   ];
@@ -126,11 +158,13 @@ function useView() {
 
 function unknownUseTable() {
   const schemas = [...schemaReviews].map(([schema, review]) => [schema, report.texts[review.reason]]);
+  const hasAccess = (principal) => [...schemaReviews.keys()].some((each) => isInReview("having", principal, each));
+  const others = [...useReasons].filter(([each]) => !isInSet(report.use.notJudged, each) && hasAccess(each));
   return tableCard({
     title: "Use not known",
-    description:
-      "The list above leaves out these users, shares and schemas, and access that is younger than the record.",
-    rows: [...useReasons, ...schemas].filter(([entity, reason]) => reason && !entity.disabled),
+    description: "The lists above leave out these service users, shares and schemas, and access that is younger than " +
+      "the record. The page of each shows the use that is recorded.",
+    rows: [...others, ...schemas].filter(([, reason]) => reason),
     color: "warning",
     columns: [["Name", ([entity]) => entity], ["Type", ([entity]) => typeOf(entity)], ["Reason", (row) => row[1]]],
   });

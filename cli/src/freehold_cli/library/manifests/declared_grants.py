@@ -1,0 +1,107 @@
+"""The grants that the manifests beside a platform file declare, each with its line and last change. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from datetime import date, datetime
+from typing import Any
+
+from freehold.base.identity import Binding, Name
+from freehold.kube.objects import Key
+from freehold.snowflake.grants.entries import parse_entry
+from freehold.snowflake.grants.expiration import has_passed, parse_until
+from freehold.snowflake.grants.grant import OWNERSHIP, Grantee
+from freehold.snowflake.kinds.all_kinds import KINDS
+from freehold.snowflake.kinds.grants.role_access import RoleAccessSpec, entries_of
+from freehold.snowflake.model.references import run_resolver
+from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.planner.grants.rule import parse_rule, selectors_on
+from freehold.snowflake.sql import bindings
+from freehold_cli.library.git import Change
+from freehold_cli.library.manifests.locations import Manifest, find_strings
+from freehold_cli.library.platform.declaring_lines import DeclaredGrants, Line
+from freehold_cli.library.yaml_nodes import FieldPath, split_field_path
+
+
+class ManifestGrants:
+    """Resolves the references among some manifests. An invalid manifest declares nothing, and hides no other."""
+
+    def __init__(self, manifests: Iterable[Manifest], namespace: str, now: datetime) -> None:
+        """`namespace` is that of the manifests without one. A membership that has ended by `now` is not declared."""
+        self._namespace = namespace
+        self._now = now
+        self._manifests: dict[Key, Manifest] = {}
+        for manifest in manifests:
+            with suppress(LookupError, TypeError, AttributeError):
+                self._manifests[self._key(manifest)] = manifest
+
+    def _key(self, manifest: Manifest) -> Key:
+        metadata = manifest["metadata"]
+        return Key(KINDS[manifest["kind"]].name, metadata.get("namespace") or self._namespace, metadata["name"])
+
+    def of(self, manifest: Manifest, changes: Mapping[int, Change]) -> list[DeclaredGrants]:
+        """Return the grants of one of the manifests. `changes` has the committed lines of its file, by number."""
+        try:
+            return list(self._find(manifest, changes))
+        except (ValueError, LookupError, TypeError, AttributeError):
+            return []
+
+    def _find(self, manifest: Manifest, changes: Mapping[int, Change]) -> Iterator[DeclaredGrants]:
+        key = self._key(manifest)
+        spec = self._parse(key)
+        if spec.management_policies.observe_only or self._has_ended(manifest["spec"]):
+            return
+        names = [name for name in self._resolve(key, spec) if isinstance(name, Binding)]
+        if isinstance(spec, RoleAccessSpec):
+            yield from self._find_entries(manifest, spec, names[0], changes)
+            return
+        # A grant is made of several fields, so it is as new as the newest of them.
+        lines = (_line(manifest, path, changes) for path, _ in find_strings(manifest["spec"], ("spec",)))
+        line = max(lines, key=lambda each: each.change.day if each.change else date.max)
+        ownership = KINDS[key.kind].ownership_grant
+        for binding in names:
+            if ownership is None:
+                grantee, selectors = parse_rule(binding)
+            elif owner := ownership.new_owner(spec):
+                grantee, selectors = Grantee.role((owner,)), selectors_on(OWNERSHIP, bindings.parse_ownership(binding))
+            else:
+                return
+            yield from (DeclaredGrants(grantee, selector, line) for selector in selectors)
+
+    def _find_entries(
+        self, manifest: Manifest, spec: RoleAccessSpec, first: Binding, changes: Mapping[int, Change]
+    ) -> Iterator[DeclaredGrants]:
+        role = parse_entry(first)
+        for entry, field in entries_of(spec, role.role if role else ()).items():
+            path, _ = split_field_path(manifest, f"spec.{field}")
+            item: Any = manifest
+            for step in path:
+                item = item[step]
+            if not self._has_ended(item):
+                grantee, selectors = parse_rule(entry.binding)
+                yield from (DeclaredGrants(grantee, each, _line(manifest, path, changes)) for each in selectors)
+
+    def _has_ended(self, item: object) -> bool:
+        until = item.get("until") if isinstance(item, dict) else None
+        return until is not None and has_passed(parse_until(until), self._now)
+
+    def _parse(self, key: Key) -> SnowflakeSpec:
+        spec: SnowflakeSpec = KINDS[key.kind].spec.model_validate(self._manifests[key]["spec"])
+        return spec
+
+    def _resolve(self, key: Key, spec: SnowflakeSpec) -> tuple[Name | Binding, ...]:
+        """Raise KeyError for a reference to a resource that has no manifest here."""
+        resolver = KINDS[key.kind].resolve_names(spec, key.namespace, KINDS)
+        return run_resolver(resolver, lambda ref: self._parse(Key(ref.kind, ref.namespace, ref.name)))
+
+
+def is_grant_manifest(manifest: Manifest) -> bool:
+    """Return True for a manifest of a grant kind."""
+    kind = KINDS.get(str(manifest.get("kind")))
+    return kind is not None and kind.is_grant
+
+
+def _line(manifest: Manifest, path: FieldPath, changes: Mapping[int, Change]) -> Line:
+    number = manifest.source.line(*path)
+    return Line(number, changes.get(number), manifest.source.file)

@@ -121,6 +121,15 @@ def test_removed_annotation_and_client_side_field_are_removed(repository: Reposi
     assert "freehold.dev/force-destroy" not in stored["metadata"].get("annotations", {})
 
 
+def test_key_that_leaves_an_atomic_map_is_removed(repository: Repository) -> None:
+    for selector in ({"app": "a", "tier": "b"}, {"app": "a"}):
+        repository.write_manifest(
+            "manifests/v.yaml", "Service", "v", "v1", spec={"clusterIP": "None", "selector": selector}
+        )
+        repository.apply()
+    assert "tier" not in repository.tenant.kubectl("get", "service", "v", "--output=jsonpath={.spec.selector}").stdout
+
+
 def test_config_map_of_another_purpose_is_not_taken(repository: Repository) -> None:
     repository.tenant.apply("ConfigMap", "platform", api="v1", data={"a": "b"})
     assert "is no apply set" in repository.apply(exit_code=1)

@@ -84,6 +84,7 @@ def test_old_fault_delays_no_removal_and_admits_no_gain(repository: Repository) 
     assert repository.members("X_INTERN") == {"X_JO"}
 
     repository.write_platform(faulty)
+    repository.tenant.apply_provider("ANNA", deletion={"gracePeriod": "5s"}, grantResyncInterval=None)
     assert f"/{repository.name_of('intern')} is done" in repository.apply(exit_code=1)
     assert repository.members("X_INTERN") == set()
 

@@ -14,10 +14,11 @@ from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold_cli.commands.apply.checkout import Checkout
 from freehold_cli.commands.apply.differences import (
     Document,
-    changes_marks,
     describe_difference,
     find_edited,
+    has_valid_metadata,
     is_same_version,
+    joins_or_loses_field,
     to_document,
 )
 from freehold_cli.commands.apply.parent import write_record
@@ -26,7 +27,7 @@ from freehold_cli.commands.apply.writer import Overtaken, Writer, is_field_confl
 from freehold_cli.library.planner.renamed_manifests import with_replaced
 from freehold_cli.library.planner.snowflake.order import Rank
 from freehold_cli.library.planning.apply_set import Inventory, Ref
-from freehold_cli.library.planning.output import Leftover, Plan, PlanAction
+from freehold_cli.library.planning.output import Plan, PlanAction
 
 RUN_AGAIN = "run `freehold apply` again, which shows the new plan"
 
@@ -61,13 +62,14 @@ class Change:
         return not (self.documents or self.deletions)
 
     @property
-    def keeping_leftovers(self) -> list[Leftover]:
-        """The resources without a manifest that keep access which this apply or an earlier one removes.
+    def kept_access(self) -> set[str]:
+        """The hashes of the access that this apply or an earlier one removes, and that a leftover still gives.
 
         The record has the latter. Otherwise a repeated run would succeed, because it removes nothing.
         """
-        earlier = self.last.kept_access if self.last else ()
-        return [leftover for leftover in self.plan.leftovers if leftover.defeats or leftover.access_hash in earlier]
+        earlier = set(self.last.kept_access if self.last else ())
+        hashes = (item.access_hashes if item.defeats else item.access_hashes & earlier for item in self.plan.leftovers)
+        return set[str]().union(*hashes)
 
     def new_record(self, kube: KubeClient) -> Record:
         """Return the record of this apply."""
@@ -76,20 +78,23 @@ class Change:
             user=self.checkout.user,
             time=kube.server_time.replace(microsecond=0),
             source=self.checkout.source,
-            kept_access=tuple(sorted({leftover.access_hash for leftover in self.keeping_leftovers} - {""})),
+            kept_access=tuple(sorted(self.kept_access)),
         )
 
 
 def build_change(plan: Plan, inventory: Inventory, checkout: Checkout, last: Record | None) -> Change:
-    """Return the change of a plan. A manifest of a kind that the cluster does not serve has no document."""
+    """Return the change of a plan. A manifest that cannot be sent has no document, and is refused.
+
+    Each manifest of another project has one. Only its dry run shows that an RBAC rule has lost its `resourceNames`.
+    """
     edited = find_edited(inventory)
     documents = {}
     for ref in sorted(inventory.manifests, key=partial(_order, deleting=False)):
-        if ref.group_kind not in inventory.types:
+        if ref.group_kind not in inventory.types or not has_valid_metadata(inventory.manifests[ref]):
             continue
         replaced = plan.replaced.get(ref.key) if ref.is_freehold else None
         document = to_document(ref, with_replaced(inventory.manifests[ref], replaced), inventory)
-        if ref in edited or replaced or changes_marks(document, inventory.stored[ref]):
+        if ref in edited or replaced or not ref.is_freehold or joins_or_loses_field(document, inventory.stored[ref]):
             documents[ref] = document
     return Change(plan, inventory, checkout, last, documents, edited)
 

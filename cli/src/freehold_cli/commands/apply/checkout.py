@@ -24,10 +24,12 @@ from freehold_cli.library import console
 from freehold_cli.library.git import find_head, run_git
 from freehold_cli.library.manifests.files import find_inputs
 from freehold_cli.library.manifests.repository import Repository
+from freehold_cli.library.platform import DEFAULT_OUTPUT, DEFAULT_SOURCE
 
 _SUFFIXES = (".yaml", ".yml", ".json", "Kustomization")
 """Other files do not count. An editor's backup is never committed, and would make every colleague's checkout differ."""
 
+_SUBMODULE_MODE = "160000"
 _TOKEN_FILE = "freehold-checkout"  # noqa: S105
 _MAX_EARLIER = 100
 
@@ -63,9 +65,10 @@ class Checkout:
         own = self.source
         if not own.checkout or (own.checkout, own.branch) != (last.checkout, last.branch):
             return False
-        if last.commit is None:
-            return True
-        return not run_git(self.root, "merge-base", "--is-ancestor", last.commit.id, "HEAD").returncode
+        return last.commit is None or self._contains(last.commit)
+
+    def _contains(self, commit: Commit) -> bool:
+        return not run_git(self.root, "merge-base", "--is-ancestor", commit.id, "HEAD").returncode
 
     def _follows_shallow(self, last: Source) -> bool:
         """Return True for the next run of a pipeline, which has no history. The rerun of an old job is older."""
@@ -82,6 +85,9 @@ class Checkout:
         """
         if self.source.commit is None:
             return False
+        # The dates do not matter here, so neither does a clock that is wrong.
+        if last.commit and last.commit.has_files and self._contains(last.commit):
+            return True
         since = [f"--max-age={last.commit.time}"] if last.commit else []
         earlier = set(last.commit.earlier if last.commit else ())
         commits = [name for name in _git(self.root, "rev-list", *since, "HEAD").split() if name not in earlier]
@@ -96,13 +102,14 @@ def read_checkout(repository: Repository, *, recursive: bool) -> Checkout:
     paths = _find_paths(repository, recursive=recursive)
     head = find_head(root)
     if head is None:
-        if shutil.which("git") and any((folder / ".git").exists() for folder in (root, *root.parents)):
-            _git(root, "rev-parse", "--git-dir")
+        _check_not_in_clone(root)
         return Checkout(root, Source(hash=_hash_blobs(_read_blobs(root, paths)), paths=paths))
-    git_folder, top, folder = _git(root, "rev-parse", "--absolute-git-dir", "--show-toplevel", "--show-prefix").split(
-        "\n"
-    )[:3]
+    places = _git(root, "rev-parse", "--absolute-git-dir", "--show-toplevel", "--show-prefix")
+    git_folder, top, folder = places.splitlines()
     paths = [path for path in paths if Path(os.path.normpath(root / path)).is_relative_to(Path(top).resolve())]
+    if _git(root, "ls-files", "--others", "--ignored", "--exclude-standard", "--", *paths).count(DEFAULT_OUTPUT.name):
+        # Each checkout renders for itself, so only the platform file shows what was applied.
+        paths.append(DEFAULT_SOURCE.name)
     files_hash = _hash_working_tree(root, Path(git_folder), paths)
     commit = None
     if head.commit:
@@ -118,6 +125,15 @@ def read_checkout(repository: Repository, *, recursive: bool) -> Checkout:
         checkout=_identify(Path(git_folder)),
     )
     return Checkout(root, source)
+
+
+def _check_not_in_clone(root: Path) -> None:
+    """Exit with 1 if Git refuses a clone, as one of another user. Warn if Git is not installed."""
+    if not any((folder / ".git").exists() for folder in (root, *root.parents)):
+        return
+    if shutil.which("git"):
+        _git(root, "rev-parse", "--git-dir")
+    console.warning("Git is not installed, so nothing checks that this checkout has the last apply")
 
 
 def _git(root: Path, *arguments: str, stdin: str = "", **variables: str) -> str:
@@ -136,6 +152,7 @@ def _find_paths(repository: Repository, *, recursive: bool) -> list[str]:
     root = repository.root.resolve()
     files = (file for file in find_inputs(repository.manifests, recursive=recursive) if isinstance(file, Path))
     places = {file if root.is_relative_to(file.parent) else file.parent for file in files}
+    places.update({repository.manifests.resolve()} - {root})
     outermost = (place for place in places if places.isdisjoint(place.parents))
     return sorted(Path(os.path.relpath(place, root)).as_posix() for place in outermost)
 
@@ -206,10 +223,13 @@ def _hash_commit(root: Path, commit: str, folder: str, paths: Sequence[str]) -> 
 
 
 def _parse_listing(listing: str) -> Iterator[tuple[list[str], str]]:
-    """Yield the fields and the name of each file in the output of `ls-files` or `ls-tree`."""
+    """Yield the fields and the name of each file in the output of `ls-files` or `ls-tree`.
+
+    A submodule counts as one manifest, whose content is its commit.
+    """
     for line in filter(None, listing.split("\0")):
         fields, _, name = line.partition("\t")
-        yield fields.split(), name
+        yield fields.split(), f"{name}/.yaml" if fields.startswith(_SUBMODULE_MODE) else name
 
 
 def _from_top(folder: str, paths: Iterable[str]) -> list[str]:

@@ -25,7 +25,7 @@ from freehold_cli.commands.apply.checkout import read_checkout
 from freehold_cli.commands.apply.in_use import find_in_use
 from freehold_cli.commands.apply.old_faults import find_removals
 from freehold_cli.commands.apply.options import ApplyOptions
-from freehold_cli.commands.apply.outcome import describe_failure, describe_interruption, report_outcome
+from freehold_cli.commands.apply.outcome import describe_interruption, describe_unsent, report_outcome
 from freehold_cli.commands.apply.record import Record, read_record
 from freehold_cli.commands.apply.refusals import describe_missing_apply, find_denied, find_refusals
 from freehold_cli.commands.apply.sending import Journal, Sender
@@ -49,6 +49,8 @@ from freehold_cli.library.status.output import current_screen, render
 EXIT_INTERRUPTED = 130
 """The exit code of a shell for a command that SIGINT has ended."""
 
+_INCOMPLETE = "the apply is incomplete; correct the cause, and run `freehold apply` again"
+
 _NO_PLATFORM_FILE = (
     "there is no platform.yaml here; change to its repository, or write one. The line `namespace: NAME` is a whole "
     "platform file: put the manifests, such as those of PostgreSQL, into the folder manifests beside it, and run "
@@ -61,10 +63,10 @@ def apply_repository(options: ApplyOptions) -> None:
     journal = Journal()
     try:
         code = _apply(options, journal)
-    except KeyboardInterrupt:
+    except (KeyboardInterrupt, typer.Abort) as error:
+        if isinstance(error.__context__, EOFError):
+            raise console.fail("the question was not answered; nothing was written. In a script, add --yes") from None
         raise console.fail(describe_interruption(journal), EXIT_INTERRUPTED) from None
-    except typer.Abort:
-        raise console.fail("the question was not answered; nothing was written. In a script, add --yes") from None
     raise typer.Exit(code)
 
 
@@ -79,8 +81,10 @@ def _apply(options: ApplyOptions, journal: Journal) -> int:
     if refusals:
         raise console.fail_all([*refusals, "nothing was changed"])
     _warn_of_denials(change.plan)
+    for rejection in change.rejected.values():
+        console.error(rejection)
     if options.dry_run:
-        return 0
+        return console.EXIT_FAILURE if change.rejected else 0
     if not (options.yes or change.is_empty):
         console.confirm(_format_question(change, options.context))
     return in_cluster(partial(_send_and_wait, change, before_take_over, options, seconds, journal))
@@ -174,15 +178,17 @@ async def _send_and_wait(
             await sender.send()
         _print_new_warnings(warnings, change.plan)
         if journal.errors:
-            raise console.fail_all(describe_failure(change, journal))
+            raise console.fail_all([*describe_unsent(change, journal), _INCOMPLETE])
         summary, progress = await wait_until_done(kube, change, before_take_over, seconds, sender.check_record)
         after = await sender.finish()
     except Overtaken as error:
-        raise console.fail_all([*journal.errors, f"{error}; pull, and {RUN_AGAIN}", journal.describe()]) from error
+        raise console.fail_all(
+            [*describe_unsent(change, journal), f"{error}; pull, and {RUN_AGAIN}", journal.describe()]
+        ) from error
     except ApiError as error:
         if not journal.started or journal.is_complete:
             raise
-        raise console.fail_all([str(error), *describe_failure(change, journal)]) from error
+        raise console.fail_all([str(error), *describe_unsent(change, journal), _INCOMPLETE]) from error
     typer.echo()
     console.print_lines(render(summary, None if options.verbose else current_screen()))
     return report_outcome(change, journal, progress, after)

@@ -24,10 +24,16 @@ Document = Mapping[str, Any]
 _SERVER_METADATA = ("namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "managedFields")
 
 
+def has_valid_metadata(manifest: Document) -> bool:
+    """Return True if a manifest has a name, and can take a label. The plan checks that only for Freehold's kinds."""
+    metadata = manifest.get("metadata")
+    return isinstance(metadata, dict) and "name" in metadata and isinstance(metadata.get("labels"), dict | None)
+
+
 def to_document(ref: Ref, manifest: Document, inventory: Inventory) -> Document:
     """Return a manifest as it is sent: as JSON, in its namespace, and with the label of the set."""
     fields = manifest if ref.is_freehold else json.loads(json.dumps(manifest, default=str))
-    metadata = {name: value for name, value in (fields.get("metadata") or {}).items() if name not in _SERVER_METADATA}
+    metadata = {name: value for name, value in fields["metadata"].items() if name not in _SERVER_METADATA}
     metadata["labels"] = {**(metadata.get("labels") or {}), PART_OF: inventory.apply_set.id}
     if ref.key.namespace:
         metadata["namespace"] = ref.key.namespace
@@ -50,7 +56,7 @@ def _has_values(ref: Ref, manifest: Document, stored: Object | None) -> bool:
     return is_stored(manifest, stored)
 
 
-def changes_marks(document: Document, stored: Object) -> bool:
+def joins_or_loses_field(document: Document, stored: Object) -> bool:
     """Return True if a resource joins the set, or loses a field, label or annotation that an earlier apply has set.
 
     An annotation such as `force-destroy` must not stay after it has left Git.
@@ -69,20 +75,11 @@ def is_own_entry(entry: Mapping[str, Any]) -> bool:
     return (entry.get("manager"), entry.get("operation"), entry.get("subresource")) == (FIELD_MANAGER, "Apply", None)
 
 
-def _lacks_field(value: Any, fields: Mapping[str, Any]) -> bool:
-    for step, inner in fields.items():
-        prefix, _, name = step.partition(":")
-        if prefix == "f" and not (isinstance(value, dict) and name in value and not _lacks_field(value[name], inner)):
-            return True
-        if prefix == "k" and not any(_is_whole_item(item, json.loads(name), inner) for item in value or ()):
-            return True
-    return False
-
-
-def _is_whole_item(item: Any, keys: Mapping[str, Any], fields: Mapping[str, Any]) -> bool:
-    """Return True for the item of a list with these keys and fields. A key, such as a protocol, may be unset."""
-    has_keys = isinstance(item, dict) and all(item.get(name, value) == value for name, value in keys.items())
-    return has_keys and not _lacks_field(item, fields)
+def _lacks_field(value: object, fields: Mapping[str, Any]) -> bool:
+    named = ((step.removeprefix("f:"), inner) for step, inner in fields.items() if step.startswith("f:"))
+    return any(
+        not isinstance(value, dict) or name not in value or _lacks_field(value[name], inner) for name, inner in named
+    )
 
 
 def is_same_version(first: Object | None, second: Object | None) -> bool:

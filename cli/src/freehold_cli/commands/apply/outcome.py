@@ -19,7 +19,7 @@ def report_outcome(change: Change, journal: Journal, progress: Progress, after: 
     """Print all that is not done, and return the exit code. `after` is the set at the end of the wait."""
     for warning in _find_warnings(progress):
         console.warning(warning)
-    errors = [*change.rejected.values(), *describe_remaining(after, {**change.inventory.stored, **journal.applied})]
+    errors = list(describe_remaining(after, {**change.inventory.stored, **journal.applied}))
     errors += _find_kept_access(change)
     if progress.failed:
         errors.append(f"not Ready: {_format_reasons(progress.failed)}{_describe_removals(change, progress)}")
@@ -46,11 +46,11 @@ def _find_warnings(progress: Progress) -> Iterator[str]:
 def _find_kept_access(change: Change) -> Iterator[str]:
     """Yield the access that has left Git, and that another resource still gives."""
     yield from change.plan.kept_roles
-    keeping = change.keeping_leftovers
+    kept = change.kept_access
     for leftover in change.plan.leftovers:
         if leftover.defeats:
             yield f"{leftover.resource} {leftover.message}"
-        elif leftover.gives_role or leftover in keeping:
+        elif leftover.gives_role or leftover.access_hashes & kept:
             yield f"{leftover.resource} has no manifest, and {leftover.message}"
 
 
@@ -64,19 +64,21 @@ def _format_reasons(reasons: Mapping[Key, str]) -> str:
     return format_names([f"{key} ({reason})" for key, reason in reasons.items()])
 
 
-def describe_failure(change: Change, journal: Journal) -> list[str]:
-    """Return the errors of a run that has not sent all its requests."""
+def describe_unsent(change: Change, journal: Journal) -> list[str]:
+    """Return the errors of a run that may not have sent all its requests."""
     errors = sorted(journal.errors)
-    if remaining := sorted(set(change.deletions) - set(journal.deleted)):
+    if journal.has_record and (remaining := sorted(set(change.deletions) - set(journal.deleted))):
         count = pluralize(len(remaining), "resource")
         errors.append(f"{count} not deleted, so any access stays: {format_names(remaining, None)}")
-    return [*errors, "the apply is incomplete; correct the cause, and run `freehold apply` again"]
+    return errors
 
 
 def describe_interruption(journal: Journal) -> str:
     """Return the line after Ctrl-C."""
-    if not journal.started:
+    if not journal.has_record:
         return "interrupted; nothing was written"
+    if not journal.started:
+        return "interrupted; at most the record of this apply was written. Run `freehold apply` again"
     if journal.is_complete:
         return "interrupted; all is written, and the controllers go on. Run `freehold apply` again to wait"
     count = pluralize(len(journal.started), "resource")

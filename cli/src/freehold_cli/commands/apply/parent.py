@@ -47,18 +47,19 @@ def find_parent_problem(inventory: Inventory) -> str:
 async def write_record(kube: KubeClient, inventory: Inventory, record: Record, *, dry_run: bool = False) -> None:
     """Replace the record, and list the kinds of the manifests. Raise Conflict if the parent has changed since the plan.
 
-    A kind is listed before its first resource is written, so that the next apply finds it after an interruption.
+    A kind is listed before its first resource is written, so that the next apply finds it after an interruption. That
+    request has the record too, so that it is always the first write. The second one makes the record outlast kubectl.
     """
     recorded = {LAST_APPLY_ANNOTATION: record.model_dump_json(by_alias=True, exclude_defaults=True)}
     parent = inventory.parent
     if dry_run:
         await _apply(kube, inventory.apply_set, parent, _RECORD_MANAGER, {"annotations": recorded}, dry_run=True)
         return
-    parent = await list_kinds(kube, inventory, recorded)
+    parent = await write_kinds(kube, inventory, recorded)
     await _apply(kube, inventory.apply_set, parent, _RECORD_MANAGER, {"annotations": recorded})
 
 
-async def list_kinds(kube: KubeClient, inventory: Inventory, further: Mapping[str, str]) -> Object:
+async def write_kinds(kube: KubeClient, inventory: Inventory, further: Mapping[str, str]) -> Object:
     """Make the parent list exactly the kinds and namespaces of the manifests and the members, and return it.
 
     The `further` annotations are set in the same request, if one is needed.

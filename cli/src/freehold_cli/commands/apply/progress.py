@@ -15,9 +15,6 @@ from freehold_cli.library.planning.apply_set import Ref
 from freehold_cli.library.status.state import NOT_RECONCILED, TYPES, ResourceState, Severity
 from freehold_cli.library.status.summary import NO_CONTROLLER, Estate, Summary
 
-_NOT_REVOKED = frozenset({Reason.PRIVILEGE_NOT_REVOKED, Reason.NOT_ALLOWED_BY_OWNER, Reason.GRACE_PERIOD})
-"""The reasons of the condition RevokePending."""
-
 
 @dataclass(frozen=True)
 class Goal:
@@ -83,7 +80,9 @@ def judge_progress(estate: Estate, summary: Summary, goal: Goal) -> Progress:
     paused = {key for key, state in states.items() if _waits_for_resume(state)}
     failed, pending = _find_reasons(summary, {key: state for key, state in states.items() if key not in paused})
     unfinished = {key: "Deleting" for key in goal.deleted if key in states and key not in paused}
-    revoking = {key: reason for key, state in states.items() if (reason := _find_pending_revoke(state))}
+    revoking = {key: state.pending_revoke for key, state in states.items() if state.pending_revoke}
+    # A resource with an old fault still revokes once the grace period ends.
+    in_grace = {key: reason for key, reason in revoking.items() if reason == Reason.GRACE_PERIOD and key not in paused}
     for key in goal.applied:
         if key not in states and summary.incomplete:
             unfinished[key] = "not readable"
@@ -91,10 +90,10 @@ def judge_progress(estate: Estate, summary: Summary, goal: Goal) -> Progress:
             failed[key] = "NotFound; apply again"
         elif states[key].deleting:
             failed.setdefault(key, "Terminating; apply again once it is gone")
-        elif key in revoking and key not in pending and key not in paused:
+        elif key in revoking and not (key in pending or key in paused or key in in_grace):
             failed.setdefault(key, revoking[key])
     return Progress(
-        pending={key: reason for key, reason in (unfinished | pending).items() if key not in failed},
+        pending={key: reason for key, reason in (unfinished | pending).items() if key not in failed} | in_grace,
         failed=failed,
         paused=sorted(paused),
         keeping_members=[
@@ -122,9 +121,4 @@ def _waits_for_resume(state: ResourceState) -> bool:
         return False
     has_paused_dependency = state.dependency is not None and state.dependency.reason == Reason.RECONCILE_PAUSED
     is_paused = bool(state.paused_since or state.paused_by or has_paused_dependency)
-    return is_paused and (state.deleting or not state.is_applied or bool(_find_pending_revoke(state)))
-
-
-def _find_pending_revoke(state: ResourceState) -> str:
-    """Return the reason why a removed grant is not revoked, or an empty string."""
-    return next((symptom.reason for symptom in state.symptoms if symptom.reason in _NOT_REVOKED), "")
+    return is_paused and (state.deleting or not state.is_applied or bool(state.pending_revoke))

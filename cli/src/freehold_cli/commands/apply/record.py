@@ -58,7 +58,7 @@ class Record(_Part):
     time: AwareDatetime
     source: Source
     kept_access: tuple[str, ...] = ()
-    """`Leftover.access_hash` of each resource that keeps access which this apply or an earlier one has removed."""
+    """The `Leftover.access_hashes` of the resources that keep access which this apply or an earlier one removed."""
 
     def describe(self, now: datetime) -> str:
         """Return the clause that says who applied, when, and whether that was committed."""

@@ -11,10 +11,11 @@ from datetime import datetime
 
 from freehold.base.text import format_names
 from freehold.kube.objects import NAMESPACES, Key, Object
-from freehold_cli.commands.apply.differences import find_edited
+from freehold_cli.commands.apply.differences import find_edited, has_valid_metadata
 from freehold_cli.commands.apply.old_faults import find_removals
 from freehold_cli.commands.apply.parent import find_parent_problem
 from freehold_cli.commands.apply.record import Record, Source
+from freehold_cli.library.manifests.locations import locate
 from freehold_cli.library.manifests.migration import with_settings
 from freehold_cli.library.planning.apply_set import Inventory, Owner, Ref, keeps_access_on_deletion
 from freehold_cli.library.planning.output import Plan, PlanAction, Risk
@@ -31,7 +32,7 @@ def describe_missing_apply(last: Record, own: Source, now: datetime) -> list[str
         remedy = "ask for those files to be committed and pushed, and run `git pull`"
     return [
         f"this checkout lacks the last apply, so the plan may undo it: {last.describe(now)}",
-        f"{remedy}. To undo that apply, add `--overwrite {last.source.hash}`",
+        f"{remedy}. If the plan undoes nothing or is meant to, add `--overwrite {last.source.hash}`",
         "if a leaver cannot wait, run `ALTER USER name SET DISABLED = TRUE` in Snowflake. Freehold keeps that lock-out",
     ]
 
@@ -52,6 +53,9 @@ def find_refusals(plan: Plan, inventory: Inventory, *, allow_mass_deletion: bool
         ref for ref in inventory.manifests if not (ref.is_freehold or ref.group_kind in inventory.types)
     ):
         yield f"the cluster does not serve the kind of {format_names(unserved)}; install its CRD, or correct apiVersion"
+    for manifest in inventory.manifests.values():
+        if not has_valid_metadata(manifest):
+            yield f"{locate(manifest, 'metadata')}: metadata must have a name, and its labels must be a map; correct it"
     if denied := (find_denied(plan) & touched) - find_removals(plan):
         yield f"the plan denies {format_names(sorted(denied))}; correct the causes that it shows"
     yield from _find_rule_failures(plan)

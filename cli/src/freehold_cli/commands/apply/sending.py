@@ -16,7 +16,7 @@ from freehold.kube.errors import AlreadyExists, ApiError, Conflict
 from freehold.kube.objects import Object
 from freehold_cli.commands.apply.change import Change, describe_rejection
 from freehold_cli.commands.apply.differences import find_changed_since
-from freehold_cli.commands.apply.parent import list_kinds, write_record
+from freehold_cli.commands.apply.parent import write_kinds, write_record
 from freehold_cli.commands.apply.record import Record, read_record
 from freehold_cli.commands.apply.writer import Overtaken, Writer
 from freehold_cli.library.planning.apply_set import Inventory, Ref, read_inventory, read_parent
@@ -27,12 +27,14 @@ class Journal:
     """The requests of a run so far. It outlasts an interruption.
 
     Attributes:
+        has_record: The request for the record may have reached the server.
         started: The resources for which a request may have reached the server.
         applied: The resources as they were written.
         errors: The message for each request that has failed.
         is_complete: Each request of the change has succeeded.
     """
 
+    has_record: bool = False
     started: set[Ref] = field(default_factory=set)
     applied: dict[Ref, Object] = field(default_factory=dict)
     deleted: list[Ref] = field(default_factory=list)
@@ -75,9 +77,11 @@ class Sender:
         if changed := find_changed_since(change.inventory, current, {*change.documents, *change.deletions}):
             raise Overtaken(f"{format_names(changed)} changed after the plan")
         record = change.new_record(self._kube)
+        self._journal.has_record = True
         try:
             await write_record(self._kube, change.inventory, record)
         except (Conflict, AlreadyExists) as error:
+            self._journal.has_record = False
             await self.check_record()
             raise Overtaken(f"the apply set {change.inventory.apply_set.name} changed after the plan") from error
         self._record = record
@@ -119,5 +123,5 @@ class Sender:
         after = await self._read_set()
         if self._change.deletions:
             with suppress(Conflict):
-                await list_kinds(self._kube, after, {})
+                await write_kinds(self._kube, after, {})
         return after

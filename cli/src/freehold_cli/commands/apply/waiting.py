@@ -78,7 +78,7 @@ async def wait_until_done(
                 if not progress.pending and now >= min(deadline, changed_at + _settling_seconds(change, progress)):
                     return summary, progress
                 if now >= deadline:
-                    return _without_undeclared(kube, change, estate, progress)
+                    return _result_after_timeout(kube, change, estate, progress)
                 status.update(line := _describe(progress, total))
                 if not console.err.is_terminal and now - logged_at >= _LOG_INTERVAL_SECONDS:
                     logged_at = now
@@ -102,7 +102,7 @@ def _settling_seconds(change: Change, progress: Progress) -> float:
     return _WARNING_SECONDS if progress.undeclared and _adopts(change) else 0
 
 
-def _without_undeclared(
+def _result_after_timeout(
     kube: KubeClient, change: Change, estate: Estate, progress: Progress
 ) -> tuple[Summary, Progress]:
     """Return the result after a timeout. During an adoption, a grant may only seem undeclared, and is left out."""

@@ -41,7 +41,7 @@ class Writer:
     Attributes:
         inventory: The state that was planned.
         force: Take the fields that another client has set.
-        check: Runs before each attempt, and raises if the run must stop.
+        check: Raises if the run must stop. It runs before each attempt, so that an overtaken run starts no request.
     """
 
     kube: KubeClient

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 
 from freehold.base.clock import utc_now
-from freehold.base.identity import Name, digest_of_set
+from freehold.base.identity import Name
 from freehold.base.text import format_names
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.kube.objects import Key, Object
@@ -30,6 +30,8 @@ from freehold_cli.library.planning.output import Leftover, PlanEntry
 
 _ObjectName = tuple[str, str, tuple[str, ...]]
 """The account, the type and the name parts."""
+
+_HASH_LENGTH = 12
 
 _NO_ACCESS = "gives no access after this change"
 
@@ -66,10 +68,9 @@ async def describe_leftovers(
         defeat = _describe_defeat(access, removals)
         effect = _NO_ACCESS if declared.get(resource.key) and not access else _describe(resource, access)
         leftover = Leftover(resource.key, defeat or effect, _commands(resource), bool(defeat), effect == _NO_ACCESS)
-        if access and removals.exceeds_manifests(access):
-            access_hash = digest_of_set(item.identity.hash for item in access)
-            leftover = leftover._replace(gives_role=removals.gives_role(access, managed_roles), access_hash=access_hash)
-        described.append(leftover)
+        hashes = frozenset(item.identity.hash[:_HASH_LENGTH] for item in removals.find_beyond_manifests(access))
+        gives_role = bool(hashes) and removals.gives_role(access, managed_roles)
+        described.append(leftover._replace(gives_role=gives_role, access_hashes=hashes))
     return described
 
 

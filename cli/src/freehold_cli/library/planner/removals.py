@@ -31,6 +31,7 @@ class Removals:
     ) -> None:
         self._earlier = earlier
         self._remaining = remaining
+        self._in_manifests = EarlierAccess(remaining, ())
         self._before = _Hierarchy([*earlier, *remaining])
         self._declared = _Hierarchy(remaining)
         self._actual = _Hierarchy([*remaining, *undeclared])
@@ -59,10 +60,9 @@ class Removals:
                 return True
         return False
 
-    def exceeds_manifests(self, kept: Sequence[DeclaredAccess]) -> bool:
-        """Return True if a resource has a grant that no manifest has."""
-        declared = EarlierAccess(self._remaining, ())
-        return any(any(declared.find_new_grants(access)) for access in kept)
+    def find_beyond_manifests(self, kept: Sequence[DeclaredAccess]) -> list[DeclaredAccess]:
+        """Return the access of a resource that has a grant which no manifest has."""
+        return [access for access in kept if any(self._in_manifests.find_new_grants(access))]
 
     def find_repeated(self, kept: Sequence[DeclaredAccess]) -> list[tuple[Grantee, Grant]]:
         """Return the removed grants that a resource makes to the same grantee."""

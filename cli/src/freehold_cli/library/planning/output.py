@@ -263,8 +263,8 @@ class Leftover(NamedTuple):
     """A resource without a manifest that nothing prunes.
 
     It `defeats` a removal if it keeps access that the change removes. It `is_void` if all its grants end, as with a
-    dropped role. It `gives_role` if someone has a role of the manifests only through it. `access_hash` identifies its
-    access, and is empty if the manifests give all of that too.
+    dropped role. It `gives_role` if someone has a role of the manifests only through it. `access_hashes` identify
+    its entries that give more than the manifests.
     """
 
     resource: Key
@@ -273,7 +273,7 @@ class Leftover(NamedTuple):
     defeats: bool = False
     is_void: bool = False
     gives_role: bool = False
-    access_hash: str = ""
+    access_hashes: frozenset[str] = frozenset()
 
     @property
     def message(self) -> str:

@@ -142,6 +142,7 @@ class ResourceState:
         paused_since: The start of the pause that its own `spec.paused` causes.
         paused_by: The paused ProviderConfig or PostgresCluster that keeps it from being reconciled.
         is_applied: Its current spec is applied.
+        pending_revoke: The reason why a grant that has left its spec is not revoked yet, or "".
         drift: Description of the uncorrected drift, or "".
         undeclared: Number of a role's privileges and members that no resource declares.
         undeclared_members: The part of `undeclared` that are members.
@@ -160,6 +161,7 @@ class ResourceState:
     paused_by: Key | None = None
     deleting: bool = False
     is_applied: bool = False
+    pending_revoke: str = ""
     drift: str = ""
     undeclared: int = 0
     undeclared_members: int = 0
@@ -202,6 +204,7 @@ def state_of(resource: Object) -> ResourceState:
         paused_by=_find_paused_dependency(resource),
         deleting=resource.deleting,
         is_applied=is_applied(resource),
+        pending_revoke=conditions[status.REVOKE_PENDING].reason if status.REVOKE_PENDING in conditions else "",
         drift=drift.message if drift else "",
         undeclared=int(columns.get(UNDECLARED_COLUMN) or 0),
         undeclared_members=int(columns.get(UNDECLARED_MEMBERS_COLUMN) or 0),

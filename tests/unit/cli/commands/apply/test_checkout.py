@@ -57,6 +57,27 @@ def test_files_that_nobody_commits_do_not_count(ann: Path) -> None:
     assert not read(ben).has_apply(read(ann).source)
 
 
+def test_platform_file_counts_if_its_output_is_ignored(ann: Path) -> None:
+    (ann / ".gitignore").write_text("platform.generated.yaml\n")
+    (ann / "platform.yaml").write_text("people: {JO: [A]}\n")
+    commit(ann)
+    ben = clone(ann)
+    (ann / "platform.yaml").write_text("people: {}\n")
+    (ann / "manifests/platform.generated.yaml").touch()
+    assert not read(ben).has_apply(read(ann).source)
+    commit(ann)
+    assert read(clone(ann)).has_apply(read(ann).source)
+
+
+def test_clock_that_is_ahead_refuses_nobody(ann: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with monkeypatch.context() as patch:
+        patch.setenv("GIT_COMMITTER_DATE", "4000000000 +0000")
+        commit(ann, a="a: 2\n")
+    ben = clone(ann)
+    commit(ben, a="a: 3\n")
+    assert read(ben).has_apply(read(ann).source)
+
+
 def test_line_endings_of_windows_do_not_count(ann: Path) -> None:
     windows = clone(ann, "--config core.autocrlf=true")
     (windows / "manifests/a.yaml").write_bytes(b"a: 2\r\n")

@@ -10,7 +10,7 @@ import pytest
 
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Key, Object
-from freehold_cli.commands.apply.differences import changes_marks, describe_remaining, is_same_version
+from freehold_cli.commands.apply.differences import describe_remaining, is_same_version, joins_or_loses_field
 from freehold_cli.commands.apply.progress import Goal, find_unlisted, judge_progress
 from freehold_cli.commands.apply.refusals import find_refusals
 from freehold_cli.library.planner.renamed_manifests import find_replaced, with_replaced
@@ -121,6 +121,11 @@ def test_deletion_of_more_than_half_needs_its_option() -> None:
     assert refusals(cluster, replaced={key("new"): key("b")}) == ""
 
 
+def test_malformed_metadata_of_another_kind_is_refused() -> None:
+    config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a", "labels": ["a"]}}
+    assert "labels must be a map" in refusals(inventory([config_map]))
+
+
 def test_own_namespace_is_never_pruned() -> None:
     namespace = stored({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "data"}})
     assert "restore its manifest" in refusals(inventory([A], stored(A), namespace), allow=True)
@@ -136,17 +141,14 @@ def applied(document: dict[str, Any], fields: dict[str, Any], manager: str = "ku
     return stored(document, managedFields=[{"manager": manager, "operation": "Apply", "fieldsV1": fields}], **metadata)
 
 
-PORT = {'k:{"port":80,"protocol":"TCP"}': {".": {}, "f:port": {}}}
-NAMED_PORT = {key: {**fields, "f:name": {}} for key, fields in PORT.items()}
 ANNOTATED = {"f:metadata": {"f:annotations": {"f:a": {}}}}
 
 
 @pytest.mark.parametrize(
     ("fields", "manager", "changes"),
     [
-        pytest.param({"f:spec": {"f:name": {}, "f:ports": PORT}}, "kubectl", False, id="all fields"),
+        pytest.param({"f:spec": {"f:name": {}}}, "kubectl", False, id="all fields"),
         pytest.param({"f:spec": {"f:paused": {}}}, "kubectl", True, id="field with its default"),
-        pytest.param({"f:spec": {"f:ports": NAMED_PORT}}, "kubectl", True, id="field of an item"),
         pytest.param({"f:metadata": {"f:labels": {"f:team": {}}}}, "kubectl", True, id="label"),
         pytest.param(ANNOTATED, "kubectl", True, id="annotation"),
         pytest.param(ANNOTATED, "another", False, id="annotation of another manager"),
@@ -155,8 +157,8 @@ ANNOTATED = {"f:metadata": {"f:annotations": {"f:a": {}}}}
 def test_manifest_that_lacks_an_applied_field_has_changed(
     fields: dict[str, Any], manager: str, *, changes: bool
 ) -> None:
-    document = manifest("a", ports=[{"port": 80}])
-    assert changes_marks(stored(document).raw, applied(document, fields, manager)) == changes
+    document = manifest("a")
+    assert joins_or_loses_field(stored(document).raw, applied(document, fields, manager)) == changes
 
 
 def test_only_what_controllers_write_leaves_the_version_alone() -> None:
@@ -201,7 +203,6 @@ def test_deletion_is_not_taken_as_done_if_its_kind_cannot_be_listed() -> None:
 READY = ResourceState(key("a"), is_applied=True)
 PAUSED = replace(READY, paused=True, paused_since=NOW)
 QUEUED = Symptom(Severity.PENDING, NOT_RECONCILED, "", NOW - timedelta(hours=1))
-NOT_REVOKED = Symptom(Severity.WARNING, Reason.PRIVILEGE_NOT_REVOKED, "")
 ERROR = Symptom(Severity.ERROR, Reason.MISSING_PRIVILEGE, "denied")
 WAITS = replace(
     READY, blocker=Symptom(Severity.PENDING, Reason.DEPENDENCY_NOT_READY, ""), dependency=Dependency(key("other"), "")
@@ -227,7 +228,10 @@ REVOKES = Symptom(Severity.PENDING, Reason.GRACE_PERIOD, "")
             [READY, replace(PAUSED, key=key("gone"), blocker=ERROR, deleting=True)], 3, False, id="deletion is paused"
         ),
         pytest.param([replace(READY, blocker=QUEUED)], 3, True, id="long queue"),
-        pytest.param([replace(READY, symptoms=(NOT_REVOKED,))], 1, False, id="revocation has failed"),
+        pytest.param(
+            [replace(READY, pending_revoke=Reason.PRIVILEGE_NOT_REVOKED)], 1, False, id="revocation has failed"
+        ),
+        pytest.param([replace(READY, blocker=ERROR, pending_revoke=Reason.GRACE_PERIOD)], 1, True, id="old fault"),
         pytest.param([replace(READY, deleting=True)], 1, False, id="restored while it is deleted"),
         pytest.param([], 1, False, id="vanished"),
     ],

@@ -69,6 +69,7 @@ class EntryBuilder:
         self._outcomes = reconciler.scheduler.outcomes
         self._checks = checks
         self._progress = progress
+        self._naming_removed: Collection[Key] = ()
 
     async def build_all(
         self, declared: Manifests, deleted: Collection[Key], denied_before: Collection[Key]
@@ -130,6 +131,7 @@ class EntryBuilder:
         """
         removed_names = self._checks.find_removed_names()
         mentioning = {resource.key: resource for resource in self._checks.find_mentioning(removed_names)}
+        self._naming_removed = mentioning.keys()
         resources = {**mentioning, **self._reconciled}
         entries: list[PlanEntry] = []
 
@@ -297,14 +299,16 @@ class EntryBuilder:
     def _is_old_denial(self, entry: PlanEntry) -> bool:
         """Return True if the stored resource reports the reason that blocks its edit, or if only names are wrong.
 
-        This holds for an edit that adds nothing, whose names are all in the stored resource too.
+        This holds for an edit that adds nothing, whose names are all in the stored resource too. A name that the plan
+        drops or renames is a new fault.
         """
         stored = self._state.stored.get(entry.resource)
         outcome = self._outcomes.get(entry.resource)
         if entry.action is not PlanAction.DENY or not (stored and outcome):
             return False
-        reasons = {condition.reason for condition in get_conditions(stored)}
-        return outcome.blocked is None or outcome.blocked.reason in reasons
+        if outcome.blocked is None:
+            return entry.resource not in self._naming_removed or not is_current(stored, SYNCED)
+        return any(condition.reason == outcome.blocked.reason for condition in get_conditions(stored))
 
     def _with_cause_of_denial(
         self, entry: PlanEntry, manifest: Mapping[str, Any] | None, failed: Collection[Key]

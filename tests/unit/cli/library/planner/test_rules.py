@@ -307,6 +307,16 @@ def test_leaver_of_a_listed_role_passes_and_is_not_checked(tmp_path: Path, role:
     assert [f"after they leave {role}" in limit for limit in verdict.json["rulesNotChecked"]] == [True] * is_named
 
 
+def test_future_grants_of_a_database_that_apply_again_are_not_checked(tmp_path: Path) -> None:
+    gate = Gate(tmp_path, [*BASE, access("EMPTY", schemas=READ)], setup=SETUP)
+    gate.by_hand(*BY_HAND)
+    assert check(gate, tmp_path, []).json["rulesNotChecked"] == []
+    gate.by_hand("GRANT SELECT ON FUTURE TABLES IN DATABASE HR TO ROLE LEGACY")
+    verdict = check(gate, tmp_path, [])
+    assert failures(verdict) == []
+    assert "which apply in HR.PAYROLL once its own are revoked" in verdict.json["rulesNotChecked"][-1]
+
+
 def test_rules_of_the_base_apply_to_a_clone(gate: Gate, tmp_path: Path) -> None:
     clone = schema("new", "WAGES", cloneFrom={"name": "HR.PAYROLL"})
     edits = [clone, access("ANALYST", schemas=[{"name": "HR.WAGES", "level": "Read"}])]

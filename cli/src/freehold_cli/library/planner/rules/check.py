@@ -62,6 +62,10 @@ _LEFT_ROLES = (
     "The access that users keep through other roles after they leave {roles}, which the rules allow. "
     "`freehold report --rules` checks it."
 )
+_REOPENED = (
+    "The future grants of the database, which apply in {schemas} once its own are revoked. "
+    "`freehold report --rules` checks them."
+)
 _USERS_NOT_READ = "Who may impersonate the affected users, or add a credential to them."
 
 
@@ -226,9 +230,12 @@ class _AccountCheck:
             on_views = list(filter(is_on_view, gained))
             on_views += await reader.read_views_behind(declared.grants)
             unchecked += describe_unchecked_gains(on_views, self._nightly)
+        limits = list(self._find_limits(reader, gained))
+        if reopened := await reader.read_reopened_schemas():
+            limits.append(_REOPENED.format(schemas=format_names(list(map(display_name, reopened)))))
         gaps = merge_by_cause((*self._inventory.gaps, *self._listings.gaps))
         failures += (RuleFailure(f"could not read all {gap}") for gap in gaps)
-        return RuleResult(failures, limits=list(self._find_limits(reader, gained)), unchecked_views=unchecked)
+        return RuleResult(failures, limits=limits, unchecked_views=unchecked)
 
     def _find_limits(self, reader: RuleReader, gained: Collection[Grant]) -> Iterator[str]:
         if left := sorted(role.name for role in reader.find_left_roles()):

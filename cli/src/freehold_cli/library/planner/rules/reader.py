@@ -161,6 +161,24 @@ class RuleReader(AccessReader):
             allowed |= {role for role in left if role and grants.display_principal(role, renamed=renamed) in listed}
         return {grants.display_principal(role) for role in allowed if role.is_role}
 
+    async def read_reopened_schemas(self) -> list[Container]:
+        """Return the protected schemas in which the future grants of their database apply again.
+
+        Snowflake ignores those only while the schema has its own. As in `find_left_roles`, that stops no removal.
+        """
+        grants = self._grants
+        _, after = grants.graphs()
+        revoked = (listed.grant for listed in set(grants.changed).difference(after.grants))
+        futures = {grant for grant in revoked if grant.is_future_on_schema() and self._find_patterns(grant)}
+        await self._read_grants_on(grant._replace(parts=grant.parts[:depth]) for grant in futures for depth in (1, 2))
+        _, after = grants.graphs()
+        reopened = (
+            grant
+            for grant in futures
+            if any(not listed.grant.parts[1:] for listed in after.future_grants(grant.type, grant.parts))
+        )
+        return sorted({grants.display_grant(ListedGrant(PUBLIC, grant)).grant.parts for grant in reopened})
+
     def _only_removes_members(self) -> bool:
         """Return True if the plan only revokes roles, and disables or drops users.
 

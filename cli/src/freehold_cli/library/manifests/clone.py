@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cache, partial
 from io import BytesIO
 from itertools import chain
 from pathlib import Path
@@ -71,9 +72,9 @@ class Clone:
         generated = (parse_manifests(name, contents[name]) for name in sorted(outputs))
         grants = ManifestGrants(chain(*generated, *by_file.values()), namespace, now)
         for name, manifests in with_grants.items():
-            changes = self._blame(name, commit)
+            blame = cache(partial(self._blame, name, commit))
             for manifest in manifests:
-                yield from grants.of(manifest, changes)
+                yield from grants.of(manifest, blame)
 
     def _read(self, name: str, commit: str, limit: input_files.Limit) -> bytes:
         """Return the content of a file beside the platform file, in a commit or else in the working tree."""

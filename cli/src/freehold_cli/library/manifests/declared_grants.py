@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date, datetime
+from functools import cache, partial
 from typing import Any
 
 from freehold.base.identity import Binding, Name
@@ -23,6 +24,9 @@ from freehold_cli.library.manifests.locations import Manifest, find_strings
 from freehold_cli.library.platform.declaring_lines import DeclaredGrants, Line
 from freehold_cli.library.yaml_nodes import FieldPath, split_field_path
 
+Blame = Callable[[], Mapping[int, Change]]
+"""Returns the committed lines of a file, by number. It runs Git, so it is called only for the grants of an answer."""
+
 
 class ManifestGrants:
     """Resolves the references among some manifests. An invalid manifest declares nothing, and hides no other."""
@@ -40,25 +44,24 @@ class ManifestGrants:
         metadata = manifest["metadata"]
         return Key(KINDS[manifest["kind"]].name, metadata.get("namespace") or self._namespace, metadata["name"])
 
-    def of(self, manifest: Manifest, changes: Mapping[int, Change]) -> list[DeclaredGrants]:
-        """Return the grants of one of the manifests. `changes` has the committed lines of its file, by number."""
+    def of(self, manifest: Manifest, blame: Blame) -> list[DeclaredGrants]:
+        """Return the grants of one of the manifests. `blame` is about its file."""
         try:
-            return list(self._find(manifest, changes))
+            return list(self._find(manifest, blame))
         except (ValueError, LookupError, TypeError, AttributeError):
             return []
 
-    def _find(self, manifest: Manifest, changes: Mapping[int, Change]) -> Iterator[DeclaredGrants]:
+    def _find(self, manifest: Manifest, blame: Blame) -> Iterator[DeclaredGrants]:
         key = self._key(manifest)
         spec = self._parse(key)
         if spec.management_policies.observe_only or self._has_ended(manifest["spec"]):
             return
         names = [name for name in self._resolve(key, spec) if isinstance(name, Binding)]
         if isinstance(spec, RoleAccessSpec):
-            yield from self._find_entries(manifest, spec, names[0], changes)
+            yield from self._find_entries(manifest, spec, names[0], blame)
             return
-        # A grant is made of several fields, so it is as new as the newest of them.
-        lines = (_line(manifest, path, changes) for path, _ in find_strings(manifest["spec"], ("spec",)))
-        line = max(lines, key=lambda each: each.change.day if each.change else date.max)
+        paths = [path for path, _ in find_strings(manifest["spec"], ("spec",))]
+        line = cache(partial(_find_newest_line, manifest, paths, blame))
         ownership = KINDS[key.kind].ownership_grant
         for binding in names:
             if ownership is None:
@@ -70,7 +73,7 @@ class ManifestGrants:
             yield from (DeclaredGrants(grantee, selector, line) for selector in selectors)
 
     def _find_entries(
-        self, manifest: Manifest, spec: RoleAccessSpec, first: Binding, changes: Mapping[int, Change]
+        self, manifest: Manifest, spec: RoleAccessSpec, first: Binding, blame: Blame
     ) -> Iterator[DeclaredGrants]:
         role = parse_entry(first)
         for entry, field in entries_of(spec, role.role if role else ()).items():
@@ -80,7 +83,8 @@ class ManifestGrants:
                 item = item[step]
             if not self._has_ended(item):
                 grantee, selectors = parse_rule(entry.binding)
-                yield from (DeclaredGrants(grantee, each, _line(manifest, path, changes)) for each in selectors)
+                line = cache(partial(_find_newest_line, manifest, [path], blame))
+                yield from (DeclaredGrants(grantee, selector, line) for selector in selectors)
 
     def _has_ended(self, item: object) -> bool:
         until = item.get("until") if isinstance(item, dict) else None
@@ -102,6 +106,8 @@ def is_grant_manifest(manifest: Manifest) -> bool:
     return kind is not None and kind.is_grant
 
 
-def _line(manifest: Manifest, path: FieldPath, changes: Mapping[int, Change]) -> Line:
-    number = manifest.source.line(*path)
-    return Line(number, changes.get(number), manifest.source.file)
+def _find_newest_line(manifest: Manifest, paths: Iterable[FieldPath], blame: Blame) -> Line:
+    """A grant that is made of several fields is as new as the newest of them."""
+    numbers = (manifest.source.line(*path) for path in paths)
+    lines = (Line(number, blame().get(number), manifest.source.file) for number in numbers)
+    return max(lines, key=lambda line: line.change.day if line.change else date.max)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, date, datetime
+from functools import partial
 from typing import NamedTuple
 
 from pydantic import ValidationError
@@ -58,11 +59,11 @@ class Line(NamedTuple):
 
 
 class DeclaredGrants(NamedTuple):
-    """Some grants, and the line that declares them."""
+    """Some grants, and a function that returns the line which declares them."""
 
     grantee: Grantee
     selector: Selector
-    line: Line
+    line: Callable[[], Line]
 
 
 class DeclaringLines:
@@ -77,7 +78,7 @@ class DeclaringLines:
 
     def __init__(self, root: Node, changes: Mapping[int, Change], now: datetime) -> None:
         """`changes` has the committed lines, by number. A membership that has ended by `now` is not declared."""
-        self._selectors = defaultdict[tuple[Grantee, Parts, str], list[tuple[Selector, Line]]](list)
+        self._selectors = defaultdict[tuple[Grantee, Parts, str], list[tuple[Selector, Callable[[], Line]]]](list)
         self._changes = changes
         self._now = now
         self.without_line = f"not in {DEFAULT_SOURCE}"
@@ -90,7 +91,7 @@ class DeclaringLines:
         for resource in self._unindexed.pop(role, ()):
             with suppress(InvalidName, ValidationError):
                 for grantee, selector, number in _find_declared(resource, self._now):
-                    self._add(grantee, selector, Line(number, self._changes.get(number)))
+                    self._add(grantee, selector, partial(Line, number, self._changes.get(number)))
 
     def add_manifests(self, declared: Iterable[DeclaredGrants]) -> None:
         """Add the grants of the manifests that are not generated."""
@@ -98,7 +99,7 @@ class DeclaringLines:
             self._add(*grants)
             self.without_line = f"not in {DEFAULT_SOURCE} or a manifest"
 
-    def _add(self, grantee: Grantee, selector: Selector, line: Line) -> None:
+    def _add(self, grantee: Grantee, selector: Selector, line: Callable[[], Line]) -> None:
         # Without listings, a pattern selects only its own type. A level has one for each type.
         selected = selector.type if selector.is_pattern else namespace_class_of(selector.type)
         self._selectors[grantee, selector.prefix, selected].append((selector, line))
@@ -113,11 +114,11 @@ class DeclaringLines:
             # The entries of a role include its members.
             self._index(grant.parts)
         lines = {
-            line
+            line()
             for selected in {grant.type, namespace_class_of(grant.type)}
             for depth in range(len(grant.parts) + 1)
             for selector, line in self._selectors.get((listed.grantee, grant.parts[:depth], selected), ())
-            if selector.selects(grant, _WITHOUT_LISTINGS) and (not selector.only_later or _is_later(listed, line))
+            if selector.selects(grant, _WITHOUT_LISTINGS) and (not selector.only_later or _is_later(listed, line()))
         }
         return sorted(lines, key=lambda line: (line.change.day if line.change else date.max, line.file, line.number))
 

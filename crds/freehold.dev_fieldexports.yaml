@@ -357,6 +357,10 @@ spec:
                 format: date-time
                 type: string
                 description: Time at which the controller first saw that spec.paused is true.
+              readySpecHash:
+                type: string
+                description: Hash of the spec that was last applied, apart from spec.paused. A paused resource is Ready only
+                  for that spec.
               lastExportedValueHash:
                 type: string
                 description: Hex-encoded SHA-256 hash of the last exported value. Not set for a secret output.

@@ -807,6 +807,10 @@ spec:
                 format: date-time
                 type: string
                 description: Time at which the controller first saw that spec.paused is true.
+              readySpecHash:
+                type: string
+                description: Hash of the spec that was last applied, apart from spec.paused. A paused resource is Ready only
+                  for that spec.
               account:
                 description: The verified account. Its name follows a rename. A login that reports another key is refused.
                 properties:

@@ -55,6 +55,13 @@ STATES = [
         "Suspended",
         "paused",
     ),
+    (
+        "edited during a pause",
+        resource([{"type": "Ready", "status": "False", "reason": "ReconcilePaused", "message": "waits"}], paused=True),
+        "InProgress",
+        "Suspended",
+        "waits",
+    ),
     # Argo CD reads the `deletionMessage` of a health check only from version 3.6.
     ("going", resource(READY, metadata=DELETING), "Terminating", "Progressing", "Pending deletion"),
     (

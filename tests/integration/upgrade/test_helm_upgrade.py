@@ -9,6 +9,8 @@ from __future__ import annotations
 import base64
 import json
 import os
+import re
+import shlex
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -49,6 +51,14 @@ MANIFESTS = yaml.safe_load(Path(__file__).with_name("manifests.yaml").read_text(
 TEAM = "data"
 ADDED_KIND = "Share"
 """A kind that the upgrade enables."""
+PLATFORM = f"""\
+namespace: {TEAM}
+warehouses:
+  REPORTING: {{}}
+roles:
+  AUDITOR: {{warehouses: [REPORTING], deletionPolicy: Orphan}}
+"""
+"""A platform file whose output has changed since commit a7042e72d, which copied the policy to the role's grants."""
 
 
 @dataclass
@@ -75,7 +85,7 @@ class Installation:
         return [(manifest["kind"], manifest["metadata"]["name"]) for manifest in self.manifests]
 
     def install(self, version: Version, *added_kinds: str) -> None:
-        kinds = (*(kind for kind, _ in self.resources), *added_kinds)
+        kinds = dict.fromkeys((*(kind for kind, _ in self.resources), *added_kinds))
         self.release.install(f"enabledKinds={{{','.join(kinds)}}}", chart=version.chart)
         self.release.control_plane.wait_for_crds()
 
@@ -129,6 +139,20 @@ class Installation:
         return denial_message(lambda: self.release.api().create(manifest, dryRun="All"))
 
 
+def write_platform_repository(old: Version, folder: Path, manifests: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Commit a platform file, its output as the release renders it, and other manifests. Return that output."""
+    assert old.programs
+    (folder / "platform.yaml").write_text(PLATFORM)
+    (folder / "manifests").mkdir()
+    (folder / "manifests/others.yaml").write_text(yaml.safe_dump_all(manifests))
+    subprocess.run((old.programs / "freehold", "render"), cwd=folder, check=True)
+    for arguments in (("init", "--quiet"), ("add", "."), ("commit", "--quiet", "--message=Platform")):
+        subprocess.run(
+            ("git", "-c", "user.name=T", "-c", "user.email=t@example.com", *arguments), cwd=folder, check=True
+        )
+    return list(filter(None, yaml.safe_load_all((folder / "manifests/platform.generated.yaml").read_text())))
+
+
 @pytest.fixture
 def installation(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Installation]:
     """Install a released commit, and let it create the objects."""
@@ -139,6 +163,10 @@ def installation(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Ins
         for manifest in MANIFESTS
         if manifest["kind"] in kinds
     ]
+    # The first release has no platform files.
+    if request.param != EARLIER_RELEASES[0]:
+        (tmp_path / "platform").mkdir()
+        manifests += write_platform_repository(old, tmp_path / "platform", manifests)
     with ExitStack() as stack:
         emulator = EmulatorProcess(tmp_path, SEED)
         stack.callback(emulator.stop)
@@ -177,11 +205,13 @@ def cli(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder / "freehold"
 
 
-def run_cli(cli: Path, installation: Installation, *arguments: str) -> subprocess.CompletedProcess[str]:
+def run_cli(
+    cli: Path, installation: Installation, *arguments: str, folder: str = "."
+) -> subprocess.CompletedProcess[str]:
     environment = os.environ | {"KUBECONFIG": str(installation.team.control_plane.kubeconfig), "COLUMNS": "300"}
     command = (str(cli), *arguments)
     return subprocess.run(
-        command, cwd=installation.folder, env=environment, capture_output=True, text=True, check=False
+        command, cwd=installation.folder / folder, env=environment, capture_output=True, text=True, check=False
     )
 
 
@@ -190,6 +220,22 @@ def run_plan(cli: Path, installation: Installation, *options: str) -> subprocess
     file = installation.folder / "manifests.yaml"
     file.write_text(yaml.safe_dump_all(installation.manifests))
     return run_cli(cli, installation, "plan", file.name, f"--allowed-hosts={emulator.host}:{emulator.port}", *options)
+
+
+def assert_guide_previews_the_upgrade(cli: Path, installation: Installation) -> None:
+    """Run the guide's commands in the platform repository, in their order. The plan has no statement."""
+    guide = (ROOT / "docs/operations/upgrade.md").read_text().partition("## Roll back")[0]
+    *preparations, plan = map(shlex.split, re.findall(r"^ +freehold (.*)", guide, re.MULTILINE))
+    for arguments in preparations:
+        result = run_cli(cli, installation, *arguments, folder="platform")
+        assert result.returncode == 0, result.stdout + result.stderr
+    emulator = installation.team.emulator
+    options = (f"--allowed-hosts={emulator.host}:{emulator.port}", "--output=json")
+    result = run_cli(cli, installation, *plan, *options, folder="platform")
+    assert result.returncode in (0, 2), result.stdout + result.stderr
+    statements = [entry.get("statements") for entry in json.loads(result.stdout)["resources"]]
+    assert len(statements) >= len(installation.manifests)
+    assert not any(statements), result.stdout
 
 
 def assert_cli_reads_old_cluster(cli: Path, installation: Installation) -> None:
@@ -216,6 +262,8 @@ def assert_cli_reads_old_cluster(cli: Path, installation: Installation) -> None:
 def test_cli_reads_a_release_and_upgrade_and_rollback_change_nothing(cli: Path, installation: Installation) -> None:
     release = installation.release
     assert_cli_reads_old_cluster(cli, installation)
+    if (installation.folder / "platform").exists():
+        assert_guide_previews_the_upgrade(cli, installation)
     old_crds = crd_resource_versions(release.control_plane).keys()
 
     # Helm cannot merge the chart's Service into the URL of a process, but it restores a missing configuration.

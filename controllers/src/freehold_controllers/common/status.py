@@ -11,12 +11,15 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import ClassVar, Generic, Literal, Self, TypeVar
 
+import orjson
+
 from freehold.api import annotations as api_annotations
 from freehold.api.blocked import Blocked, BlockedBy
 from freehold.api.common import Condition, ProviderReference, Status, WaitingFor
 from freehold.api.messages import Reader, remedy_text
 from freehold.api.reasons import Reason
 from freehold.api.resource import ResourceType
+from freehold.base.identity import digest
 from freehold.base.text import truncate_middle
 from freehold.catalog.provider_reference import reader_of, with_provider_of
 from freehold.kube.client import KubeClient
@@ -64,6 +67,7 @@ _ABNORMAL_TRUE = frozenset({RECONCILING, DRIFT_DETECTED, DELETE_BLOCKED, REVOKE_
 """Condition types for which True indicates a problem."""
 
 _MAX_REQUEST_BYTES = 512
+_SPEC_HASH_LENGTH = 16
 
 
 @dataclass(frozen=True, slots=True)
@@ -226,7 +230,35 @@ class StatusWriter(Generic[S]):
 
     async def _apply(self, new: S) -> None:
         """Write the complete status if it has changed, and keep the updated resource for the next write."""
+        new = new.model_copy(update={"ready_spec_hash": self._ready_spec_hash(new)})
         self.resource = await write(self._deps.kube, self._path, self.resource, new, self._deps.manager)
+
+    def _ready_spec_hash(self, new: S) -> str | None:
+        """Return `readySpecHash` for a status. A failure clears it, so that no pause makes a failed resource Ready."""
+        ready = next((condition for condition in new.conditions or () if condition.type == READY), None)
+        if ready is None or (ready.status != "True" and ready.reason != Reason.RECONCILE_PAUSED):
+            return None
+        is_current = ready.status == "True" and ready.observed_generation == self.resource.generation
+        return spec_hash(self.resource) if is_current else new.ready_spec_hash
+
+
+def spec_hash(resource: Object) -> str:
+    """Return the hash of the spec without `paused`."""
+    spec = {name: value for name, value in resource.spec.items() if name != "paused"}
+    return digest(orjson.dumps(spec, option=orjson.OPT_SORT_KEYS).decode())[:_SPEC_HASH_LENGTH]
+
+
+def has_applied_spec(resource: Object, applied_generation: int | None) -> bool:
+    """Return True if the spec of a paused resource is, apart from `paused`, the one that was last applied.
+
+    If a commit removes a member during a pause, Helm and Flux must not take it for done. The generation cannot show
+    that, because the pause raises it too. Version 0.2.0 stored no hash, so there one step is taken for the pause.
+    """
+    if applied_generation == resource.generation:
+        return True
+    if recorded := resource.status.get("readySpecHash"):
+        return bool(recorded == spec_hash(resource))
+    return bool(resource.spec.get("paused")) and applied_generation == resource.generation - 1
 
 
 def reconcile_request(resource: Object) -> str | None:
@@ -254,6 +286,8 @@ def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
         READY: None if stays_ready(blocked, resource) else as_false,
         SYNCED: as_true if blocked.reason is Reason.OBSERVE_ONLY else as_false,
     }
+    if blocked.reason is Reason.RECONCILE_PAUSED and not resource.deleting:
+        updates[READY] = _ready_during_pause(resource, as_false)
     remains_stopped = updates[READY] is None and _has_stopped(resource)
     if remains_stopped:
         updates[STALLED] = None
@@ -266,6 +300,23 @@ def blocked_conditions(blocked: Blocked, resource: Object) -> ConditionUpdates:
     elif blocked.lacks_dependency and not resource.deleting:
         updates[RECONCILING] = as_true
     return updates
+
+
+def _ready_during_pause(resource: Object, paused: ConditionUpdate) -> ConditionUpdate | None:
+    """Return the Ready condition of a paused resource, or None to keep it. A reverted edit makes it True again."""
+    ready = next(iter(get_conditions(resource, READY)), None)
+    if ready is None:
+        return not_applied(paused)
+    if ready.status == "True" or ready.reason == Reason.STOPPED:
+        return None if has_applied_spec(resource, ready.observed_generation) else not_applied(paused)
+    if has_applied_spec(resource, applied_generation=None):
+        return ConditionUpdate("True", Reason.AVAILABLE, "The spec is the one that was last applied.")
+    return not_applied(paused)
+
+
+def not_applied(paused: ConditionUpdate) -> ConditionUpdate:
+    """Return the Ready condition of a resource whose spec waits for the end of a pause."""
+    return replace(paused, message=f"The spec is not applied: {paused.message}")
 
 
 def _event_type(blocked: Blocked, resource: Object, text: str) -> EventType | None:
@@ -286,8 +337,7 @@ def stays_ready(blocked: Blocked, resource: Object) -> bool:
     ready = next((condition for condition in get_conditions(resource) if condition.type == READY), None)
     if ready is None or (ready.status != "True" and ready.reason != Reason.STOPPED):
         return False
-    # After an outage, Ready is valid only for the same generation. Pausing changes the generation but requests no
-    # change to the object.
+    # After an outage, Ready is valid only for the same generation. A paused deletion leaves the object as it is.
     is_current_generation = ready.observed_generation == resource.generation
     return (blocked.keeps_ready and is_current_generation) or blocked.reason is Reason.RECONCILE_PAUSED
 

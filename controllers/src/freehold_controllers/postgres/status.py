@@ -17,7 +17,16 @@ from freehold.postgres.api.common import PhasedStatus
 from freehold.postgres.cnpg.phases import Phase
 from freehold_controllers.common.context import CommonDependencies
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.common.status import NOTICE, READY, ConditionUpdate, ConditionUpdates, StatusWriter
+from freehold_controllers.common.status import (
+    NOTICE,
+    READY,
+    ConditionUpdate,
+    ConditionUpdates,
+    StatusWriter,
+    has_applied_spec,
+    not_applied,
+    spec_hash,
+)
 
 S = TypeVar("S", bound=PhasedStatus)
 
@@ -79,6 +88,7 @@ class PostgresStatusWriter(StatusWriter[S]):
 
     async def write(self) -> None:
         """Write the status, and record an Event for each transition."""
+        self._withdraw_ready_for_paused_edit()
         previous = {each.type: each for each in get_conditions(self.resource)}
         kept = dict.fromkeys(previous.keys() - {STALLED, NOTICE})
         updates = {**kept, **self.conditions, **self._stalled_condition(), **self._informational}
@@ -90,6 +100,19 @@ class PostgresStatusWriter(StatusWriter[S]):
         for update in dict.fromkeys(transitions):
             normal = update.is_true or update.waiting
             self.record_event(update.reason, update.message, type_="Normal" if normal else "Warning")
+
+    def _withdraw_ready_for_paused_edit(self) -> None:
+        """Set Ready to False if a pause keeps the spec from being applied. The phase still describes the server."""
+        ready, converged = self.conditions.get(READY), self.conditions.get(CONVERGED)
+        if ready is None or converged is None or not ready.is_true or converged.reason != PAUSED:
+            return
+        if not has_applied_spec(self.resource, self.before.converged_generation):
+            self.conditions[READY] = not_applied(replace(converged, waiting=True))
+
+    def _ready_spec_hash(self, new: S) -> str | None:
+        """Return the hash of the spec that last converged. Ready is also True for later generations, in a pause."""
+        is_converged = new.converged_generation == self.resource.generation
+        return spec_hash(self.resource) if is_converged else new.ready_spec_hash
 
     def _stalled_condition(self) -> ConditionUpdates:
         """Return the kstatus Stalled condition if it is true. Argo CD and Flux use it to detect failure."""

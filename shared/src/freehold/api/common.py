@@ -142,6 +142,8 @@ class Status(Stored):
     """Last value of the freehold.dev/reconcile-now annotation whose reconcile has succeeded or failed."""
     paused_since: datetime | None = None
     """Time at which the controller first saw that spec.paused is true."""
+    ready_spec_hash: str | None = None
+    """Hash of the spec that was last applied, apart from spec.paused. A paused resource is Ready only for that spec."""
 
 
 PREVIOUS_OWNER_COLUMN = "previous_owner"

@@ -67,7 +67,8 @@ BLOCKED_CASES = [
         Blocked(Reason.RECONCILE_ERROR, "m", keeps_ready=True),
         NOT_READY_NOT_SYNCED,
     ),
-    ("paused", CHANGED, Blocked(Reason.RECONCILE_PAUSED, "m"), {READY: "True", SYNCED: "False"}),
+    ("paused", HEALTHY, Blocked(Reason.RECONCILE_PAUSED, "m"), {READY: "True", SYNCED: "False"}),
+    ("paused and edited", CHANGED, Blocked(Reason.RECONCILE_PAUSED, "m"), NOT_READY_NOT_SYNCED),
     ("paused on first reconcile", FRESH, Blocked(Reason.RECONCILE_PAUSED, "m"), NOT_READY_NOT_SYNCED),
     ("observe-only", HEALTHY, Blocked(Reason.OBSERVE_ONLY, "m"), {READY: "False", SYNCED: "True"}),
     ("waiting transfer target", FRESH, Blocked(Reason.TRANSFER_PENDING, "m"), NOT_READY_NOT_SYNCED),
@@ -92,10 +93,12 @@ def test_blocked_result_sets_conditions(obj: Object, blocked: Blocked, expected:
     assert {each.type: each.status for each in statuses} == expected
 
 
-@pytest.mark.parametrize("reason", [Reason.DEPENDENCY_NOT_READY, Reason.RECONCILE_PAUSED])
-def test_not_ready_resource_gets_current_reason(reason: Reason) -> None:
+@pytest.mark.parametrize(
+    ("reason", "message"), [(Reason.DEPENDENCY_NOT_READY, "m"), (Reason.RECONCILE_PAUSED, "The spec is not applied: m")]
+)
+def test_not_ready_resource_gets_current_reason(reason: Reason, message: str) -> None:
     update = blocked_conditions(Blocked(reason, "m", keeps_ready=True), resource((READY, "False")))[READY]
-    assert update == ConditionUpdate("False", reason, "m")
+    assert update == ConditionUpdate("False", reason, message)
 
 
 HEALTH_CASES = [

@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from freehold.api.annotations import RECONCILE_NOW
+from freehold.kube.objects import Key
 from tests.harness.fakes.clock import VirtualClock
 from tests.harness.fakes.grants.spellings import SPELLINGS, AccessEstate
 from tests.harness.paths import ROOT
@@ -39,6 +40,61 @@ async def test_edit_waits_until_the_provider_config_is_resumed(rig: AccessEstate
     assert "pausedSince" not in rig.stored(user)["status"]
     rig.apply_provider_config()
     assert await rig.reconcile(user) == ['ALTER USER "ANN" SET DISABLED = TRUE']
+
+
+def ready_reason(rig: AccessEstate, key: Key) -> str:
+    return next(each["reason"] for each in rig.stored(key)["status"]["conditions"] if each["type"] == "Ready")
+
+
+@pytest.mark.parametrize("is_own", [True, False], ids=["own", "ProviderConfig"])
+@pytest.mark.parametrize(
+    ("kind", "spec", "field", "edited"),
+    [
+        ("User", USER, "comment", "b"),
+        ("RoleAccess", {"roleName": "A", "databases": [{"name": "D", "level": "Read"}]}, "databases", []),
+    ],
+)
+async def test_paused_resource_is_ready_only_with_the_applied_spec(
+    rig: AccessEstate, is_own: bool, kind: str, spec: dict[str, object], field: str, edited: object
+) -> None:
+    key = await rig.create(kind, "x", spec)
+    if is_own:
+        rig.edit(key, paused=True)
+    else:
+        rig.apply_provider_config(paused=True)
+    reasons = []
+    for value in (spec[field], edited, spec[field]):
+        assert await rig.reconcile(rig.edit(key, **{field: value}), key) == []
+        reasons.append(ready_reason(rig, key))
+    assert reasons == ["Available", "ReconcilePaused", "Available"]
+
+
+async def test_commit_that_pauses_and_edits_is_not_ready(rig: AccessEstate) -> None:
+    user = await rig.create("User", "ann", USER)
+    await rig.reconcile(rig.edit(user, paused=True, disabled=True))
+    assert ready_reason(rig, user) == "ReconcilePaused"
+    await rig.reconcile(rig.edit(user, paused=False))
+    assert ready_reason(rig, user) == "Available"
+
+
+async def test_pause_does_not_make_a_failed_resource_ready(rig: AccessEstate) -> None:
+    user = await rig.create("User", "ann", USER)
+    rig.apply_provider_config(allowedKinds=["Database"])
+    await rig.reconcile(user)
+    rig.apply_provider_config(paused=True)
+    await rig.reconcile(user, user)
+    assert ready_reason(rig, user) == "ReconcilePaused"
+
+
+@pytest.mark.parametrize(("edits", "reason"), [(0, "Available"), (1, "ReconcilePaused")])
+async def test_status_without_a_hash_is_judged_by_its_generation(rig: AccessEstate, edits: int, reason: str) -> None:
+    user = await rig.create("User", "ann", USER)
+    del rig.stored(user)["status"]["readySpecHash"]
+    rig.edit(user, paused=True)
+    for _ in range(edits):
+        rig.edit(user, disabled=True)
+    await rig.reconcile(user, user)
+    assert ready_reason(rig, user) == reason
 
 
 async def test_deletion_waits_and_names_the_provider_config(rig: AccessEstate) -> None:
@@ -107,6 +163,6 @@ def test_no_code_reads_only_the_field_of_a_snowflake_resource() -> None:
         name = path.relative_to(ROOT).as_posix()
         text = path.read_text()
         # The plan also reads and sets the field in manifests.
-        if "postgres" not in name and "/plan/" not in name and "paused" in text and reads_field.search(text):
+        if "postgres" not in name and "/planner/" not in name and "paused" in text and reads_field.search(text):
             readers.add(name)
     assert readers == OWN_FIELD_READERS

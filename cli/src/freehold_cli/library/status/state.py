@@ -140,6 +140,7 @@ class ResourceState:
         symptoms: All other symptoms, including drift and undeclared grants.
         paused: It is paused or hibernated.
         paused_since: The start of the pause that its own `spec.paused` causes.
+        is_unapplied: Its spec waits for the end of the pause.
         paused_by: The paused ProviderConfig or PostgresCluster that keeps it from being reconciled.
         is_applied: Its current spec is applied.
         pending_revoke: The reason why a grant that has left its spec is not revoked yet, or "".
@@ -158,6 +159,7 @@ class ResourceState:
     symptoms: tuple[Symptom, ...] = ()
     paused: bool = False
     paused_since: datetime | None = None
+    is_unapplied: bool = False
     paused_by: Key | None = None
     deleting: bool = False
     is_applied: bool = False
@@ -194,6 +196,7 @@ def state_of(resource: Object) -> ResourceState:
     drift, account = conditions.get(status.DRIFT_DETECTED), resource.status.get("account")
     paused_since = _parse_paused_since(resource)
     columns = resource.status.get("showOutput") or {}
+    ready = current.get(status.READY)
     return ResourceState(
         resource.key,
         blocker,
@@ -201,6 +204,7 @@ def state_of(resource: Object) -> ResourceState:
         (*errors, *warnings),
         paused=paused_since is not None or any(condition.reason in _PAUSED for condition in current.values()),
         paused_since=paused_since,
+        is_unapplied=ready is not None and ready.reason == Reason.RECONCILE_PAUSED and not resource.deleting,
         paused_by=_find_paused_dependency(resource),
         deleting=resource.deleting,
         is_applied=is_applied(resource),

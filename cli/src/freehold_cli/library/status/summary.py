@@ -195,6 +195,9 @@ class _RootCauses:
             pauses.append(self._pause(state.key))
         if state.paused_by:
             pauses.append(self._pause(state.paused_by))
+        if state.is_unapplied:
+            message = "its spec is not applied until the pause ends"
+            pauses.append(_Root(state.key, Symptom(Severity.NOTICE, Reason.RECONCILE_PAUSED, message, None)))
         return pauses
 
     def _pause(self, key: Key) -> _Root:

@@ -127,6 +127,14 @@ def test_pause_is_listed_with_its_age_also_for_a_tenant(cluster: CliCluster) -> 
     assert "  ProviderConfig a/default: paused for 2d\n    blocks Database b/d, Database b/e\n" in result.stdout
 
 
+def test_edit_that_waits_for_a_pause_is_named(cluster: CliCluster) -> None:
+    put(cluster, "Database b/edited", "Ready False ReconcilePaused m", "Synced False ReconcilePaused m")
+    put(cluster, "Database b/same", "Ready True Available m", "Synced False ReconcilePaused m")
+    output = cluster.run("status", "-n", "b").stdout
+    assert "Database b/edited: its spec is not applied until the pause ends" in output
+    assert "b/same" not in output
+
+
 @pytest.mark.parametrize(("option", "namespace"), [("-A", "a"), ("-na", "a"), ("-na", "b")])
 def test_dependency_is_not_readable_only_if_its_list_fails(cluster: CliCluster, option: str, namespace: str) -> None:
     deleted = {"kind": "RoleAccess", "namespace": namespace, "name": "gone"}

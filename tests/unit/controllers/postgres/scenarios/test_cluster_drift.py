@@ -97,11 +97,15 @@ async def test_undeclared_children_are_deleted(full_cluster: PostgresWorld) -> N
     assert uids(full_cluster).keys() == {"orders", "orders-secret", "orders-configmap", "orders-pooler-rw"}
 
 
-async def test_paused_cluster_is_not_changed_and_stays_ready(running: PostgresWorld) -> None:
+async def test_paused_cluster_is_not_changed_and_is_ready_until_it_is_edited(running: PostgresWorld) -> None:
+    running.declare(paused=True)
+    await running.run()
+    assert running.ready()
     running.declare(instances=3, paused=True, clusterDeletionPolicy="Delete")
     running.delete(CONFIG_MAPS, "orders-configmap")
     await running.run()
-    assert running.ready()
+    assert running.condition("Ready").startswith("False ReconcilePaused")
+    assert running.condition("Available").startswith("True")
     assert "ReconcilePaused" in running.condition("Converged")
     labels = {"resource_namespace": "dbs", "kind": "PostgresCluster"}
     assert REGISTRY.get_sample_value("freehold_oldest_pause_timestamp_seconds", labels)

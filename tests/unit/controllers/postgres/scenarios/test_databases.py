@@ -282,9 +282,11 @@ async def test_other_namespace_gets_synced_secret_copies_only_when_allowed(
 async def test_nothing_changes_while_database_or_cluster_is_paused(app: Application, path: Any, name: str) -> None:
     before = app.footprint()
     app.world.apply(path, name, paused=True)
-    app.declare(readOnlyRole=True)
     await app.world.run(SETTLE_SECONDS)
     assert app.ready
+    app.declare(readOnlyRole=True)
+    await app.world.run(SETTLE_SECONDS)
+    assert app.condition("Ready").startswith("False ReconcilePaused")
     assert app.condition("Converged").startswith("False ReconcilePaused")
     app.delete()
     await app.world.run(SETTLE_SECONDS)

@@ -539,6 +539,12 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """
         if ready is None or ready.is_true or not self.stored.last_applied_spec_hash or self.resource.deleting:
             return {}
+        # An edit that waits for the end of a pause detaches nothing.
+        was_unverified = any(
+            each.reason == Reason.PROTECTION_UNVERIFIED for each in get_conditions(self.resource, READY)
+        )
+        if ready.reason == Reason.RECONCILE_PAUSED and not was_unverified:
+            return {}
         parameter = self.resource.spec.get("key", "")
         if self._kind.is_protective and ready.reason not in _STAYS_ATTACHED:
             exposure = "The object may be unprotected."

@@ -400,13 +400,15 @@ spec:
                         - DYNAMIC TABLE
                         - ICEBERG TABLE
                         - EXTERNAL TABLE
+                        - SEMANTIC VIEW
                         type: string
-                      maxItems: 6
+                      maxItems: 7
                       minItems: 1
                       type: array
-                      description: Limits the level to the objects of these types in the schema, such as TABLE and VIEW. Write
-                        then creates no streams, tasks or procedures, and dynamic tables and materialized views only if listed.
-                        Defaults to all types.
+                      description: Limits the level to the objects of these types in the schema, such as TABLE and VIEW. Defaults
+                        to all types except SEMANTIC VIEW. If one of those is left out, Write creates no streams, tasks or
+                        procedures. It creates dynamic tables, materialized views and semantic views only if the level has
+                        their type.
                     inherited:
                       type: boolean
                       description: Gives the level by a few inherited grants on the schema or database, however many objects

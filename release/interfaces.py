@@ -41,7 +41,7 @@ for object_type, by_level in levels.LEVELS.items():
 for level in levels.LEVELS["SCHEMA"]:
     meanings[f"{level} on SCHEMA, for its database"] = levels.PARENT_PRIVILEGES
     meanings[f"{level} on SCHEMA, for its contents"] = levels.SCHEMA_CONTENTS
-    for content in levels.SCHEMA_CONTENTS:
+    for content in getattr(levels, "LEVEL_TYPES", levels.SCHEMA_CONTENTS):
         meanings[f"{level} on SCHEMA with types [{content}]"] = levels.level_privileges("SCHEMA", level, [content])
 print(json.dumps(meanings))
 """

@@ -51,7 +51,7 @@ def ready_reason(rig: AccessEstate, key: Key) -> str:
     ("kind", "spec", "field", "edited"),
     [
         ("User", USER, "comment", "b"),
-        ("RoleAccess", {"roleName": "A", "databases": [{"name": "D", "level": "Read"}]}, "databases", []),
+        ("RoleAccess", {"roleName": "READER", "databases": [{"name": "D", "level": "Read"}]}, "databases", []),
     ],
 )
 async def test_paused_resource_is_ready_only_with_the_applied_spec(

@@ -14,7 +14,12 @@ from itertools import takewhile
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identity import ENTRY_KEYWORDS, Binding, Name, is_entry, namespace_class_of
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grant, role_part
-from freehold.snowflake.grants.levels import LEVELS, PARENT_PRIVILEGES, SCHEMA_CONTENTS, level_privileges
+from freehold.snowflake.grants.levels import (
+    PARENT_PRIVILEGES,
+    SCHEMA_CONTENTS,
+    content_privileges,
+    level_privileges,
+)
 from freehold.snowflake.sql.bindings import INHERITED, is_valid_privilege
 from freehold.snowflake.sql.privileges import ALL_PRIVILEGES, is_unknown_part_of_all, show_grants_names
 from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
@@ -387,7 +392,7 @@ class Entry:
             return (own,)
         whole = tuple(each[:1] for each in self.excluded if set(each[1:]) <= {WILDCARD})
         contents = (
-            Selector(LEVELS[object_type][self.level], object_type, (*self.parts, WILDCARD), self.excluded)
+            Selector(content_privileges(object_type, self.level), object_type, (*self.parts, WILDCARD), self.excluded)
             for object_type in self.types or SCHEMA_CONTENTS
         )
         child = own if is_pattern(self.parts[:1]) else None

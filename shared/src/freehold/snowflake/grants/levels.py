@@ -46,6 +46,12 @@ LEVELS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 SCHEMA_CONTENTS = (*BASE_TYPES, *SUBTYPES)
 """A level on a schema also gives that level on its present and future objects of these types, or of its `types`."""
 
+LISTED_ONLY = ("SEMANTIC VIEW",)
+"""The types that a level covers only if `types` lists them. Otherwise an upgrade would have granted access to them."""
+
+LEVEL_TYPES = (*SCHEMA_CONTENTS, *LISTED_ONLY)
+"""The values of `types`."""
+
 PARENT_PRIVILEGES = ("USAGE",)
 """A level on a schema also gives these privileges on its database."""
 
@@ -53,7 +59,16 @@ PARENT_PRIVILEGES = ("USAGE",)
 def level_privileges(object_type: str, level: str, types: Collection[str] = ()) -> tuple[str, ...]:
     """Return the privileges of a level on an object itself. `types` are those of a level on a schema, or () for all."""
     left_out = {privilege for privilege, created in _TYPE_BY_CREATE.items() if types and created not in types}
-    return tuple(privilege for privilege in LEVELS[object_type][level] if privilege not in left_out)
+    if set(types).issuperset(LEVEL_TYPES):
+        # A writer that gains semantic views must not lose its streams, tasks and procedures.
+        left_out.clear()
+    added = (f"CREATE {listed}" for listed in LISTED_ONLY if listed in types and level == "Write")
+    return (*(privilege for privilege in LEVELS[object_type][level] if privilege not in left_out), *added)
+
+
+def content_privileges(object_type: str, level: str) -> tuple[str, ...]:
+    """Return the privileges that a level on a schema gives on its objects of a type."""
+    return _READ_ROWS if object_type in LISTED_ONLY else LEVELS[object_type][level]
 
 
 def required_type(privilege: str, object_type: str) -> str:
@@ -65,8 +80,8 @@ def required_type(privilege: str, object_type: str) -> str:
 
 
 def normalize_types(types: Collection[str]) -> tuple[str, ...]:
-    """Return the `types` of a level in one order and without duplicates, or () if they leave no type out."""
-    ordered = tuple(object_type for object_type in SCHEMA_CONTENTS if object_type in types)
+    """Return the `types` of a level in one order and without duplicates, or () if they are the default ones."""
+    ordered = tuple(object_type for object_type in LEVEL_TYPES if object_type in types)
     return () if ordered == SCHEMA_CONTENTS else ordered
 
 

@@ -82,13 +82,15 @@ def parse_copy(parser: Parser, _types: TypeRegistry) -> Statement:
         _parse_options(parser, _FILE_OPTIONS)
         return files
     parser.expect("INTO")
-    if parser.at("@") or parser.token.kind is TokenKind.STRING:
+    first = parser.token
+    if first.keyword == "@" or first.kind is TokenKind.STRING:
         raise errors.unsupported("COPY INTO a location")
     table = parser.name(parts=3)
     columns = tuple(parser.parenthesized_list_of(parser.identifier)) if parser.at("(") else ()
     parser.expect("FROM")
     stage = None
-    if parser.token.kind is TokenKind.STRING and "://" in parser.token.value:
+    source = parser.token
+    if source.kind is TokenKind.STRING and "://" in source.value:
         parser.advance()
     else:
         stage = _parse_location(parser)

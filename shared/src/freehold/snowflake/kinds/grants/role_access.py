@@ -44,7 +44,7 @@ from freehold.snowflake.grants.entries import (
 )
 from freehold.snowflake.grants.expiration import parse_until
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grantee, depth_of
-from freehold.snowflake.grants.levels import LEVELS, SCHEMA_CONTENTS, normalize_types
+from freehold.snowflake.grants.levels import LEVEL_TYPES, LEVELS, normalize_types
 from freehold.snowflake.kinds.common.object_references import errors_at, parse_name_of_unknown_type, parse_object_name
 from freehold.snowflake.kinds.grants._fields import Privilege, TypeKeywords
 from freehold.snowflake.kinds.grants.grant_ownership import GRANT_OWNERSHIP
@@ -141,9 +141,10 @@ class SchemaAccess(_Access):
     type TABLE, MONITOR on the schema, and the privileges to create tables, dynamic tables, views, stages, file formats,
     sequences, functions, procedures, pipes, streams, tasks and, where the edition has them, materialized views.
     """
-    types: list[Annotated[str, OneOf(SCHEMA_CONTENTS)]] | None = _items(len(SCHEMA_CONTENTS), min_length=1)
-    """Limits the level to the objects of these types in the schema, such as TABLE and VIEW. Write then creates no
-    streams, tasks or procedures, and dynamic tables and materialized views only if listed. Defaults to all types.
+    types: list[Annotated[str, OneOf(LEVEL_TYPES)]] | None = _items(len(LEVEL_TYPES), min_length=1)
+    """Limits the level to the objects of these types in the schema, such as TABLE and VIEW. Defaults to all types
+    except SEMANTIC VIEW. If one of those is left out, Write creates no streams, tasks or procedures. It creates dynamic
+    tables, materialized views and semantic views only if the level has their type.
     """
     inherited: bool | None = None
     """Gives the level by a few inherited grants on the schema or database, however many objects it has. Requires a

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Key
+from freehold.snowflake.grants.levels import SCHEMA_CONTENTS
 from freehold_controllers.snowflake.managed.scheduling import ManagedReconciler
 from tests.harness.fakes.grants.granted_account import run_cli
 from tests.harness.fakes.grants.spellings import future_reads
@@ -234,3 +235,25 @@ async def test_import_gives_a_writer_no_privilege_that_it_lacks(edition: Any) ->
     before = rig.grants()
     await rig.synced(dict(role_access(await read(rig))["READER"]))
     assert rig.grants() == before
+
+
+@pytest.mark.parametrize(("name", "creates"), [("Read", set()), ("Write", {"CREATE SEMANTIC VIEW D.S"})])
+async def test_semantic_views_are_covered_only_while_they_are_listed(name: str, creates: set[str]) -> None:
+    definition = "TABLES (T AS D.P.A) DIMENSIONS (T.N AS N)"
+    rig = AccessRig()
+    rig.create(f"SEMANTIC VIEW D.S.OLD {definition}")
+    key = await rig.synced(level(name))
+    without = rig.grants()
+
+    await rig.settle([rig.edit(key, **level(name, *SCHEMA_CONTENTS, "SEMANTIC VIEW"))])
+    rig.create(f"SEMANTIC VIEW D.S.NEW {definition}")
+    assert rig.grants() ^ without == {"SELECT D.S.OLD", "SELECT D.S.NEW", "SELECT D.S.<SEMANTIC_VIEW>", *creates}
+
+    await rig.settle([rig.edit(key, **level(name))])
+    assert (rig.sync_error(key), rig.grants()) == ("", without)
+
+
+async def test_level_with_only_semantic_views_reads_no_table() -> None:
+    rig = AccessRig()
+    await rig.synced(level("Read", "SEMANTIC VIEW"))
+    assert rig.grants() == {"USAGE D", "USAGE D.S", "SELECT D.S.<SEMANTIC_VIEW>"}

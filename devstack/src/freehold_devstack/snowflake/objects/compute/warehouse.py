@@ -280,10 +280,10 @@ def _attached_tables(warehouse: CatalogObject) -> set[Name]:
 def normalize_warehouse(context: Context, draft: CatalogObject, given: frozenset[str]) -> CatalogObject:
     """Apply the defaults of the warehouse's type and reject invalid combinations."""
     properties = dict(draft.properties)
-    if properties["WAREHOUSE_TYPE"] is None:
+    if draft.properties["WAREHOUSE_TYPE"] is None:
         properties["WAREHOUSE_TYPE"] = context.identity.default_warehouse_type
         # CREATE then ignores a size and auto-suspend, which it refuses beside an explicit ADAPTIVE.
-        if properties["WAREHOUSE_TYPE"] == ADAPTIVE:
+        if context.identity.default_warehouse_type == ADAPTIVE:
             given -= UNSUPPORTED_SETTINGS[ADAPTIVE]
     kind = str(properties["WAREHOUSE_TYPE"])
     old = context.catalog.get(draft.id)

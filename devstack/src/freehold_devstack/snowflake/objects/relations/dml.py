@@ -104,7 +104,8 @@ def parse_update(parser: Parser, _types: TypeRegistry) -> Statement:
     target = parser.slice(first)
     if not parser.accept("SET"):
         raise errors.unsupported("UPDATE with an alias")
-    columns, values = [], []
+    columns: list[str] = []
+    values: list[str] = []
     while not columns or parser.accept(","):
         columns.append(parser.identifier())
         parser.expect("=")

@@ -234,3 +234,28 @@ def test_state_follows_the_queries() -> None:
 
 def test_suspended_warehouse_without_auto_resume_runs_no_query() -> None:
     assert client_with_warehouse("AUTO_RESUME = FALSE INITIALLY_SUSPENDED = TRUE").error(QUERY) == "000606"
+
+
+def test_dropped_user_leaves_its_database_to_the_role_that_dropped_it(used: Client) -> None:
+    (row,) = used.rows("SHOW DATABASES STARTS WITH 'DROPPED_USER$'")
+    assert row["name"].startswith("DROPPED_USER$SAM@EXAMPLE.COM_")
+    assert (row["owner"], row["kind"]) == ("OKTA_PROVISIONER", "STANDARD")
+
+
+def test_built_in_objects_have_no_owner(used: Client) -> None:
+    integrations = {row["name"]: row["type"] for row in used.rows("SHOW INTEGRATIONS LIKE 'SNOWFLAKE$%'")}
+    assert integrations == {
+        "SNOWFLAKE$DEFAULT_EMAIL": "EMAIL",
+        "SNOWFLAKE$LOCAL_APPLICATION": "OAUTH - LOCAL_APPLICATION",
+    }
+    assert used.rows("SHOW GRANTS ON INTEGRATION SNOWFLAKE$LOCAL_APPLICATION") == []
+    assert [row["owner"] for row in used.rows("SHOW DATABASES LIKE 'ORGDATACLOUD$%'")] == [""]
+
+
+def test_usage_does_not_allow_describe_of_a_scim_integration() -> None:
+    client = Client(used=True)
+    client.rows("GRANT USAGE ON INTEGRATION OKTA_PROVISIONING TO ROLE SYSADMIN")
+    assert client.rows("DESCRIBE INTEGRATION OKTA_PROVISIONING")
+    client.session = client.engine.session_as(role="SYSADMIN")
+    assert client.error("DESCRIBE INTEGRATION OKTA_PROVISIONING") == "003001"
+    assert client.error("DESCRIBE SECURITY INTEGRATION OKTA_PROVISIONING") == "003001"

@@ -28,6 +28,11 @@ RESERVED_TO_ACCOUNTADMIN = frozenset(
 https://docs.snowflake.com/en/user-guide/security-access-control-privileges#global-privileges-account-privileges
 """
 
+ARTIFACT_PRIVILEGES = tuple(
+    f"MANAGE ACCESS ON {kind} ARTIFACTS" for kind in ("CHART", "DASHBOARD", "FILE", "REPORT", "THREAD")
+)
+"""Account privileges with ON in their name: https://docs.snowflake.com/en/user-guide/snowflake-artifacts"""
+
 ACCOUNT_PRIVILEGES = RESERVED_TO_ACCOUNTADMIN.union(
     phrases("""
         APPLY AGGREGATION POLICY, APPLY AUTHENTICATION POLICY, APPLY CONTACT, APPLY JOIN POLICY, APPLY MASKING POLICY,
@@ -41,7 +46,7 @@ ACCOUNT_PRIVILEGES = RESERVED_TO_ACCOUNTADMIN.union(
         METRIC LEVEL, MODIFY SESSION LOG EVENT LEVEL, MODIFY SESSION LOG LEVEL, MODIFY SESSION METRIC LEVEL, MODIFY
         SESSION TRACE LEVEL, MODIFY TRACE LEVEL, MONITOR, MONITOR ROLE, MONITOR SECURITY, MONITOR
         USER, PURCHASE DATA EXCHANGE LISTING, READ SESSION, REPLICATE, RESOLVE ALL, USE AI FUNCTIONS, VIEW LINEAGE,
-        IMPORT LISTING, APPLY BACKUP POLICY, APPLY BACKUP RETENTION LOCK, APPLY FEATURE POLICY
+        IMPORT LISTING, APPLY BACKUP POLICY, APPLY BACKUP RETENTION LOCK, APPLY FEATURE POLICY, EXECUTE AGENT TASK
     """)
 )
 """Privileges that can be granted ON ACCOUNT."""
@@ -107,7 +112,7 @@ ENTERPRISE_PRIVILEGES = frozenset(
 
 def is_system_database(obj: CatalogObject) -> bool:
     """Return True for the SNOWFLAKE database."""
-    return obj.kind == "DATABASE" and obj.owner is None
+    return obj.kind == "DATABASE" and obj.owner is None and obj.name == SYSTEM_DATABASE
 
 
 _IMPORTED_PRIVILEGES = {"SCHEMA": "USAGE", CLASS: "USAGE", "TABLE": "SELECT", "VIEW": "SELECT"}

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from freehold_devstack.snowflake.catalog.access import (
+    ARTIFACT_PRIVILEGES,
     CLASS,
     CLASS_ROLES,
     PUBLIC_DATABASE_ROLES,
@@ -17,6 +18,7 @@ from freehold_devstack.snowflake.catalog.store import ACCOUNT_ID, ORIGIN, Catalo
 from freehold_devstack.snowflake.engine.ci_job import CI_ROLE
 from freehold_devstack.snowflake.engine.dispatch import execute, split_request
 from freehold_devstack.snowflake.objects.databases.shared_database import SAMPLE_SHARE
+from freehold_devstack.snowflake.objects.sso.oauth import LOCAL_APPLICATION
 
 ContextFactory = Callable[[str], Context]
 """Returns the context of a new session with a role."""
@@ -26,6 +28,10 @@ WITHDRAWN_DATABASE = "PARTNER_WEATHER"
 """A database from a share that its provider has withdrawn."""
 PERSONAL_DATABASE_USERS = ("ANA@EXAMPLE.COM", "kim@example.com", "MORGAN")
 """The users who have opened a workspace in Snowsight."""
+LISTING_DATABASE = "ORGDATACLOUD$INTERNAL$CUSTOMERS"
+"""The database of an organization listing, which SHOW DATABASES lists although nobody has mounted it."""
+_LEAVER = "SAM@EXAMPLE.COM"
+"""A user whom SCIM has dropped. Her personal database remains."""
 
 _SYSTEM_VIEWS = {
     "ACCOUNT_USAGE.ACCESS_HISTORY": "GOVERNANCE_VIEWER",
@@ -47,8 +53,10 @@ CREATE COMPUTE POOL SYSTEM_COMPUTE_POOL_GPU MIN_NODES = 1 MAX_NODES = 50 INSTANC
     AUTO_SUSPEND_SECS = 600 INITIALLY_SUSPENDED = TRUE;
 GRANT USAGE ON COMPUTE POOL SYSTEM_COMPUTE_POOL_CPU TO ROLE PUBLIC;
 GRANT USAGE ON COMPUTE POOL SYSTEM_COMPUTE_POOL_GPU TO ROLE PUBLIC;
-GRANT USE AI FUNCTIONS, VIEW LINEAGE ON ACCOUNT TO ROLE PUBLIC;
+GRANT BIND SERVICE ENDPOINT, EXECUTE AGENT TASK, USE AI FUNCTIONS, VIEW LINEAGE ON ACCOUNT TO ROLE PUBLIC;
 GRANT DATABASE ROLE SNOWFLAKE.CORTEX_USER TO ROLE PUBLIC;
+GRANT DATABASE ROLE SNOWFLAKE.DATA_METRIC_USER TO ROLE PUBLIC;
+GRANT APPLICATION ROLE SNOWFLAKE."CORTEX-MODEL-ROLE-ALL" TO ROLE PUBLIC;
 GRANT IMPORTED PRIVILEGES ON DATABASE SNOWFLAKE_SAMPLE_DATA TO ROLE PUBLIC;
 
 CREATE ROLE SNOWFLAKE_LEARNING_ROLE;
@@ -60,6 +68,24 @@ GRANT USAGE, CREATE SCHEMA ON DATABASE SNOWFLAKE_LEARNING_DB TO ROLE SNOWFLAKE_L
 GRANT USAGE ON SCHEMA SNOWFLAKE_LEARNING_DB.PUBLIC TO ROLE SNOWFLAKE_LEARNING_ROLE;
 """
 """The objects and grants that Snowflake creates as ACCOUNTADMIN."""
+
+_BUILT_IN = f"""
+CREATE SECURITY INTEGRATION SNOWFLAKE$LOCAL_APPLICATION TYPE = OAUTH OAUTH_CLIENT = TABLEAU_DESKTOP;
+CREATE NOTIFICATION INTEGRATION SNOWFLAKE$DEFAULT_EMAIL TYPE = EMAIL ENABLED = TRUE;
+CREATE AI GATEWAY SNOWFLAKE;
+GRANT USAGE ON AI GATEWAY SNOWFLAKE TO ROLE PUBLIC;
+CREATE USER SNOWFLAKE DISABLED = TRUE;
+CREATE DATABASE {LISTING_DATABASE};
+CREATE TABLE ACCOUNTS (ID NUMBER);
+CREATE DATABASE SNOWFLAKE$GDS;
+CREATE ROLE SNOWFLAKE$GDS_RL;
+CREATE ROLE AUTO_FULFILLMENT_EXECUTOR;
+GRANT USAGE ON DATABASE SNOWFLAKE$GDS TO ROLE SNOWFLAKE$GDS_RL;
+GRANT EXECUTE TASK ON ACCOUNT TO ROLE AUTO_FULFILLMENT_EXECUTOR;
+GRANT ROLE SNOWFLAKE$GDS_RL TO ROLE AUTO_FULFILLMENT_EXECUTOR;
+GRANT ROLE AUTO_FULFILLMENT_EXECUTOR TO ROLE ACCOUNTADMIN;
+"""
+"""The objects that no role owns. ACCOUNTADMIN creates them here, and then loses them."""
 
 _SAMPLE_DATA = f"""
 CREATE DATABASE {SAMPLE_DATABASE} COMMENT = 'Provided by Snowflake during account provisioning';
@@ -152,11 +178,16 @@ def populate_used_account(context_as: ContextFactory) -> None:
     _fill_system_database(admin)
     _add_imported_databases(admin)
     _run(admin, _PROVIDED)
+    _add_built_in_objects(admin)
     _run_all(context_as, _COMPANY)
     if admin.identity.edition != "STANDARD":
         _run_all(context_as, _ENTERPRISE_COMPANY)
     for user in PERSONAL_DATABASE_USERS:
         _add_personal_database(admin, user)
+    provisioner = context_as("OKTA_PROVISIONER")
+    _run(provisioner, f'CREATE USER "{_LEAVER}"')
+    _add_personal_database(admin, _LEAVER)
+    _run(provisioner, f'DROP USER "{_LEAVER}"')
 
 
 def _run(context: Context, script: str) -> None:
@@ -219,6 +250,23 @@ def _add_imported_databases(context: Context) -> None:
     catalog.set_properties(withdrawn, {ORIGIN: "WEATHERCO.PROVIDER.FORECASTS"})
     for schema in catalog.children(withdrawn.id):
         catalog.drop(schema, context.now)
+
+
+def _add_built_in_objects(context: Context) -> None:
+    """Add the objects without an owner, and the privileges of PUBLIC that the emulator's GRANT cannot name."""
+    catalog = context.catalog
+    first_id = catalog.next_id
+    _run(context, _BUILT_IN)
+    accountadmin = _find(catalog, "ROLE", "ACCOUNTADMIN")
+    for obj in catalog.owned_by(accountadmin.id):
+        if obj.id >= first_id:
+            catalog.update(obj, replace(obj, owner=None))
+    integration = _find(catalog, "INTEGRATION", "SNOWFLAKE$LOCAL_APPLICATION")
+    catalog.set_properties(integration, {"OAUTH_CLIENT": LOCAL_APPLICATION})
+    catalog.set_properties(_find(catalog, "DATABASE", LISTING_DATABASE), {ORIGIN: "FREEHOLD.CRM.CUSTOMERS"})
+    public = _find(catalog, "ROLE", "PUBLIC")
+    for privilege in ARTIFACT_PRIVILEGES:
+        catalog.grant(Grant(privilege, ACCOUNT_ID, public.id, accountadmin.id, context.now))
 
 
 def _add_personal_database(context: Context, user_name: str) -> None:

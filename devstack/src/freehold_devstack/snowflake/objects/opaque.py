@@ -38,6 +38,7 @@ _IN_SCHEMA = {
 }
 """Grantable privileges besides OWNERSHIP, by the kinds that have them."""
 _IN_ACCOUNT = {
+    "AI GATEWAY": "MONITOR, USAGE",
     "SNOWFLAKE INTELLIGENCE": "MODIFY, USAGE",
 }
 _GRANTED_AS = {
@@ -47,7 +48,7 @@ _GRANTED_AS = {
 
 _RELATIONS = phrases("INTERACTIVE TABLE")
 """Kinds that count as tables. Their objects have no columns."""
-_CREATE_ROLES = {"SNOWFLAKE INTELLIGENCE": "ACCOUNTADMIN"}
+_CREATE_ROLES = {"AI GATEWAY": "ACCOUNTADMIN", "SNOWFLAKE INTELLIGENCE": "ACCOUNTADMIN"}
 
 
 def _skip_definition(parser: Parser) -> PropertyValues:

@@ -4,7 +4,6 @@ See https://docs.snowflake.com/en/sql-reference/sql/create-database and
 https://docs.snowflake.com/en/user-guide/data-share-consumers
 """
 
-from freehold_devstack.snowflake.catalog.access import is_system_database
 from freehold_devstack.snowflake.catalog.model import Context
 from freehold_devstack.snowflake.catalog.store import ORIGIN, CatalogObject
 from freehold_devstack.snowflake.objects.databases.share import consumer_accounts
@@ -95,7 +94,7 @@ def check_readable(context: Context, database: CatalogObject) -> None:
 
 def _is_withdrawn(context: Context, database: CatalogObject) -> bool:
     share = database.properties.get(ORIGIN)
-    if not share or share == SAMPLE_SHARE or is_system_database(database):
+    if not share or share == SAMPLE_SHARE or database.owner is None:
         return False
     return not _is_shared_with_account(context, str(share))
 

@@ -117,7 +117,7 @@ def integration_type(
         properties=tuple({each.name: each for each in (ENABLED, *properties, COMMENT)}.values()),
         access=replace(TYPE.access, create="CREATE INTEGRATION"),
         show=_show(shown_type),
-        describe=lambda context, integration: _describe(context, integration, select(integration.properties).rows),
+        describe=lambda context, integration: describe_rows(context, integration, select(integration.properties).rows),
         lifecycle=LifecycleHooks(normalize=check),
     )
 
@@ -208,7 +208,8 @@ def _printed(integration: CatalogObject, row: Row) -> str:
     return ",".join(as_strings(value))
 
 
-def _describe(context: Context, integration: CatalogObject, rows: Sequence[Row]) -> ResultSet:
+def describe_rows(context: Context, integration: CatalogObject, rows: Sequence[Row]) -> ResultSet:
+    """Return the result of DESCRIBE."""
     values = ((row, row.value(context, integration) if row.value else _printed(integration, row)) for row in rows)
     return ResultSet(
         tuple(map(text, ("property", "property_type", "property_value", "property_default"))),
@@ -247,5 +248,5 @@ TYPE = ObjectType(
     access=AccessRules(grantable=frozenset({"USAGE", "USE_ANY_ROLE"}), describe="USAGE"),
     show=_show(_type_in_category),
     # DESCRIBE uses the implementation of the object's own type.
-    describe=lambda context, integration: _describe(context, integration, ()),
+    describe=lambda context, integration: describe_rows(context, integration, ()),
 )

@@ -536,6 +536,18 @@ def _parse_delegation(preposition: str, parser: Parser) -> AlterHandler:
 
 # --- Type declaration ---
 
+
+def _before_drop(context: Context, user: CatalogObject) -> None:
+    """Revoke the user's grants, and leave its personal database to the session's role, under another name.
+
+    https://docs.snowflake.com/en/user-guide/ui-snowsight/workspaces-working#recover-a-workspace-from-a-dropped-user
+    """
+    privileges.revoke_all(context, user)
+    for owned in context.catalog.owned_by(user.id):
+        name = f"DROPPED_USER${user.name}_{context.now}" if owned.kind == "DATABASE" else owned.name
+        context.catalog.update(owned, replace(owned, name=name, owner=context.session.role))
+
+
 TYPE = ObjectType(
     kind="USER",
     plural="USERS",
@@ -596,6 +608,6 @@ TYPE = ObjectType(
     describe=describe,
     lifecycle=LifecycleHooks(
         normalize=normalize_user,
-        before_drop=privileges.revoke_all,
+        before_drop=_before_drop,
     ),
 )

@@ -132,4 +132,10 @@ def _form(client: str) -> Form:
     )
 
 
+LOCAL_APPLICATION = "LOCAL_APPLICATION"
+"""The client of the built-in integration. No statement can create one."""
+
 FORMS = {f"OAUTH - {client}": _form(client) for client in _VALIDITY_BOUNDS}
+FORMS[f"OAUTH - {LOCAL_APPLICATION}"] = Form(
+    Variant((forms.ENABLED_ROW, COMMENT_ROW), shown_type=f"OAUTH - {LOCAL_APPLICATION}"), unsettable=frozenset()
+)

@@ -13,12 +13,12 @@ from freehold_devstack.snowflake.catalog.access import OWNERSHIP
 from freehold_devstack.snowflake.catalog.grammar import ObjectProperty, PropertyValues
 from freehold_devstack.snowflake.catalog.model import AlterAction, AlterHandler, Context
 from freehold_devstack.snowflake.catalog.store import CatalogObject, as_strings
-from freehold_devstack.snowflake.objects.integrations.common import CANNOT_UNSET, integration_type
+from freehold_devstack.snowflake.objects.integrations.common import CANNOT_UNSET, describe_rows, integration_type
 from freehold_devstack.snowflake.objects.sso import api_authentication, external_oauth, forms, oauth, saml2, scim
 from freehold_devstack.snowflake.sql import errors
 from freehold_devstack.snowflake.sql.datatypes import data_type
 from freehold_devstack.snowflake.sql.parser import Parser
-from freehold_devstack.snowflake.sql.results import Cell
+from freehold_devstack.snowflake.sql.results import Cell, ResultSet
 from freehold_devstack.snowflake.sql.values import Boolean, Text, Value, choice
 from freehold_devstack.snowflake.statements.functions import ScalarFunction, register
 
@@ -119,15 +119,26 @@ def _generate_scim_token(context: Context, arguments: Sequence[Cell]) -> Cell:
     return f"ver:1-hint:{integration.id}-{secrets.token_urlsafe(48)}"
 
 
+_GENERIC = integration_type(
+    "SECURITY",
+    properties=(),
+    variants=[form.variant for form in _FORMS.values()],
+    variant_of=lambda properties: _form(properties).variant,
+    required=("TYPE",),
+    normalize=_normalize,
+)
+
+
+def _describe(context: Context, integration: CatalogObject) -> ResultSet:
+    """USAGE is enough only for API_AUTHENTICATION: https://docs.snowflake.com/en/sql-reference/sql/desc-integration."""
+    if integration.properties["TYPE"] != "API_AUTHENTICATION":
+        context.require(OWNERSHIP, integration)
+    return describe_rows(context, integration, _form(integration.properties).variant.rows)
+
+
 TYPE = replace(
-    integration_type(
-        "SECURITY",
-        properties=(),
-        variants=[form.variant for form in _FORMS.values()],
-        variant_of=lambda properties: _form(properties).variant,
-        required=("TYPE",),
-        normalize=_normalize,
-    ),
+    _GENERIC,
+    describe=_describe,
     properties=tuple(_PROPERTIES.values()),
     actions=(AlterAction("REFRESH", _parse_refresh),),
 )

@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from freehold.snowflake.kinds.all_kinds import KINDS
+from freehold_cli.commands.verify.import_probes import IMPORT_PROBES
 from freehold_cli.commands.verify.probes import PROBES, Probe
 from freehold_cli.commands.verify.view_probes import VIEW_PROBES, ViewProbe
 from freehold_cli.commands.verify.visibility_probes import VISIBILITY_PROBES, VisibilityProbe
@@ -20,7 +21,12 @@ _END = "<!-- End of the generated table. -->"
 
 def update_assumptions(page: str) -> str:
     """Return the page with a row for each probe whose answer Freehold relies on."""
-    probes: tuple[Probe | VisibilityProbe | ViewProbe, ...] = (*PROBES, *VISIBILITY_PROBES, *VIEW_PROBES)
+    probes: tuple[Probe | VisibilityProbe | ViewProbe, ...] = (
+        *PROBES,
+        *VISIBILITY_PROBES,
+        *VIEW_PROBES,
+        *IMPORT_PROBES,
+    )
     rows = [f"| {probe.question} | {probe.assumed} |" for probe in probes if probe.assumed]
     table = ["| Probe | Assumed answer |", "| --- | --- |", *rows]
     others = f"{len(probes) - len(rows)} more probes report an answer, and cannot fail."

@@ -6,14 +6,19 @@ import asyncio
 import itertools
 import re
 import shutil
-from collections.abc import Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
+import pytest
 from typer.testing import Result
 
+from freehold.base.sql import Sql
 from freehold.kube.objects import Key
+from freehold.snowflake.client.errors import SnowflakeError
 from freehold_cli.library.manifests.loader import read_manifests
 from freehold_cli.library.manifests.repository import open_repository
 from tests.harness.fakes.grants.effective_access import commit
@@ -85,6 +90,36 @@ class ImportedAccount:
             self._elapsed += _DAY.total_seconds()
         asyncio.run(self.estate.settle())
         assert self.estate.errors == {}, self.estate.errors
+
+
+def _refusal() -> Exception:
+    return SnowflakeError("SQL access control error: Insufficient privileges to operate on it", number=3001)
+
+
+@contextmanager
+def failing_reads(estate: RoleSessions, pattern: str, error: Callable[[], Exception] = _refusal) -> Iterator[list[str]]:
+    """Fail the statements of Freehold that match a regular expression, and yield the list of those that were sent."""
+    execute = estate._execute
+    failed: list[str] = []
+
+    async def intercept(connection: Any, statement: Sql, tag: str) -> Any:
+        if re.search(pattern, statement.text):
+            failed.append(statement.text)
+            raise error()
+        return await execute(connection, statement, tag)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(estate, "_execute", intercept)
+        yield failed
+
+
+def remove_owner(estate: RoleSessions, namespace: str, name: str) -> None:
+    """Leave an object in the account without an owner, which no statement can do."""
+    (account,) = estate._engine.accounts.values()
+    found = account.catalog.find(namespace, name)
+    assert found
+    with account.catalog.transaction():
+        account.catalog.update(found, replace(found, owner=None))
 
 
 def read_repository() -> dict[Key, Mapping[str, Any]]:

@@ -324,6 +324,8 @@ def test_imported_account_is_adopted_and_taken_over_without_a_write(repository: 
 
     repository.sql("GRANT ROLE X_ANALYST TO ROLE X_GROUP")
     since = repository.tenant.emulator.sequence
-    assert imported.named("+ role X_GROUP gets the role X_ANALYST") in imported.run("freehold import")
+    assert imported.named("+ role X_GROUP gets the role X_ANALYST") in imported.run(
+        imported.named("freehold import --role X_ANALYST")
+    )
     imported.apply()
     assert repository.writes(since) == []

@@ -72,19 +72,17 @@ def import_account(reader: Reader) -> None:
     for role, script in re.findall(r"--role (\w+) - <<EOF\n(.*?)^EOF", examples, re.MULTILINE | re.DOTALL):
         reader.run_sql(script, role)
     blocks = (block for _, block in fenced_blocks(DOCS / "guides/existing-account.md"))
-    preflight, grants, run_import, example, apply, back_out, take_over, left = blocks
+    preflight, grants, run_import, example, upgrade, apply, back_out, take_over, left = blocks
     give_access(reader, preflight, grants)
 
     since = emulator.sequence
-    reader.run(run_import)
+    families = re.findall(r"families of kinds: (.*)", reader.run(run_import))[0].split(",")
+    assert all(family in upgrade for family in families), families
     assert "CI_PR_" not in "".join(file.read_text() for file in (reader.folder / "manifests").rglob("*.yaml"))
     written, shown = yaml.safe_load((reader.folder / "platform.yaml").read_text()), yaml.safe_load(example)
     assert shown["people"].items() <= written["people"].items()
     assert shown["roles"]["ANALYST"].items() <= written["roles"]["ANALYST"].items()
     assert shown["import"] == written["import"]
-    # The account has stages and masking policies. The reader runs the command that the plan prints for them.
-    refusal = reader.run(f"exec 2>&1\n! {apply}")
-    (upgrade,) = re.findall(r"`(helm upgrade .*)`", refusal)
     reader.run(upgrade)
     reader.check_doctor()
     planned = reader.run(apply)

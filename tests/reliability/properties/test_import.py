@@ -1,8 +1,12 @@
-"""Any account becomes a platform file that changes nothing, and a later import keeps what was made by hand."""
+"""Any account becomes a platform file that changes nothing, and a later import keeps what was made by hand.
+
+The account also has objects of Snowflake, for which each statement is refused, and a tool whose work is never undone.
+"""
 
 from __future__ import annotations
 
 import contextlib
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from random import Random
@@ -14,7 +18,7 @@ from hypothesis import strategies as st
 
 from freehold.base.identifiers import qualified, quote
 from freehold_devstack.snowflake.sql.errors import SqlError
-from tests.harness.importing.repository import ImportedAccount, read_files, read_specs
+from tests.harness.importing.repository import ImportedAccount, failing_reads, read_files, read_specs, remove_owner
 
 pytestmark = pytest.mark.slow
 
@@ -26,6 +30,25 @@ _PRIVILEGES = {
     "SCHEMA": ("USAGE", "CREATE TABLE", "ALL"),
     "TABLE": ("SELECT", "INSERT, UPDATE", "ALL"),
 }
+_OF_SNOWFLAKE = (
+    ("DATABASE", "DROPPED_USER$KIM_1", ""),
+    ("DATABASE", "ORGDATACLOUD$INTERNAL$SALES", ""),
+    ("NOTIFICATION INTEGRATION", "SNOWFLAKE$DEFAULT_EMAIL", "TYPE = EMAIL ENABLED = TRUE"),
+    ("DATABASE", "OWNERLESS_DB", ""),
+    ("WAREHOUSE", "OWNERLESS_WH", ""),
+    ("ROLE", "OWNERLESS_ROLE", ""),
+)
+_SKIPPED = r"\$|OWNERLESS_|DEPLOYED_|MODEL_"
+_TOOL_PRIVILEGES = """
+GRANT USAGE, CREATE SCHEMA ON DATABASE TOOL_DB TO ROLE TOOL
+GRANT USAGE, CREATE TABLE, CREATE VIEW, CREATE FUNCTION, CREATE STREAM ON SCHEMA TOOL_DB.DECLARED TO ROLE TOOL
+"""
+_RELEASE = """
+CREATE TABLE IF NOT EXISTS {schema}.MODEL_T (N INT)
+CREATE OR REPLACE VIEW {schema}.MODEL_V COPY GRANTS AS SELECT {version} AS N
+CREATE OR REPLACE FUNCTION {schema}.DEPLOYED_F() RETURNS INT AS '{version}'
+CREATE OR REPLACE STREAM {schema}.DEPLOYED_S ON TABLE {schema}.MODEL_T COMMENT = '{version}'
+"""
 
 
 @dataclass
@@ -172,6 +195,53 @@ class Administrator:
         return {str(row) for statement in statements for row in self.account.estate.sql(statement)}
 
 
+@dataclass
+class Tool:
+    """dbt and an app team in one role. It deploys in a schema of its own and in a declared one, and grants there."""
+
+    administrator: Administrator
+    version: int = 0
+
+    def install(self) -> None:
+        account = self.administrator.account
+        account.by_hand("CREATE DATABASE TOOL_DB; CREATE SCHEMA TOOL_DB.DECLARED", "SYSADMIN")
+        account.by_hand("CREATE ROLE TOOL", "USERADMIN")
+        account.by_hand(_TOOL_PRIVILEGES)
+        account.by_hand("CREATE SCHEMA TOOL_DB.OWN", "TOOL")
+        self.release()
+
+    def release(self) -> None:
+        """Deploy each object again, and give each model other readers."""
+        self.version += 1
+        chance, account = self.administrator.chance, self.administrator.account
+        for schema in ("TOOL_DB.OWN", "TOOL_DB.DECLARED"):
+            account.by_hand(_RELEASE.format(schema=schema, version=self.version), "TOOL")
+            for model in (f"TABLE {schema}.MODEL_T", f"VIEW {schema}.MODEL_V"):
+                for role in map(quote, self.administrator.roles[:3]):
+                    change = chance.choice(("GRANT SELECT ON {} TO ROLE {}", "REVOKE SELECT ON {} FROM ROLE {}"))
+                    account.estate.sql(change.format(model, role), "TOOL")
+
+
+def add_objects_of_snowflake(account: ImportedAccount) -> None:
+    """Add objects with reserved names and others without an owner, and give SYSADMIN access to them."""
+    for kind, name, rest in _OF_SNOWFLAKE:
+        securable = kind.split()[-1]
+        granted = f"ROLE {name}" if kind == "ROLE" else f"USAGE ON {securable} {name}"
+        account.by_hand(f"CREATE {kind} {name} {rest}; GRANT {granted} TO ROLE SYSADMIN", "ACCOUNTADMIN")
+        if "$" in name:
+            account.by_hand(f"GRANT OWNERSHIP ON {securable} {name} TO ROLE SYSADMIN COPY CURRENT GRANTS")
+        else:
+            remove_owner(account.estate, securable, name)
+
+
+def run_import(account: ImportedAccount, *options: str) -> str:
+    """Import while Snowflake refuses each statement about an object that is skipped."""
+    with failing_reads(account.estate, f'"[^" ]*({_SKIPPED})|^SHOW (TASKS|STREAMS)'):
+        summary = account.run("import", *options).stdout
+    assert not re.search(_SKIPPED, str(read_specs()))
+    return summary
+
+
 def assert_nothing_changes(account: ImportedAccount, administrator: Administrator, before: set[str]) -> None:
     account.wait_two_days()
     assert account.written == [], account.written
@@ -179,7 +249,9 @@ def assert_nothing_changes(account: ImportedAccount, administrator: Administrato
     roles = (key for key in account.estate.keys if key.kind in ("AccountRole", "DatabaseRole"))
     conditions = (found for key in roles for found in account.estate.stored(key)["status"]["conditions"])
     undeclared = [found for found in conditions if (found["type"], found["status"]) == ("UndeclaredGrants", "True")]
-    assert not undeclared, [found["message"] for found in undeclared]
+    # Only the tool's grants stay undeclared, and no import is advised for them.
+    messages = [found["message"] for found in undeclared]
+    assert not [message for message in messages if "freehold import" in message or "TOOL_DB" not in message]
 
 
 def is_subsequence(old: str, new: str) -> bool:
@@ -192,26 +264,35 @@ def check_account(seed: int) -> None:
     account = ImportedAccount()
     administrator = Administrator(account, Random(seed))  # noqa: S311
     administrator.build()
+    tool = Tool(administrator)
+    tool.install()
+    add_objects_of_snowflake(account)
     graph = administrator.access_graph()
-    account.run("import", "--namespace=n")
+    run_import(account, "--namespace=n")
     account.apply()
     account.take_over()
+    assert administrator.access_graph() == graph
+    tool.release()
+    graph = administrator.access_graph()
     assert_nothing_changes(account, administrator, graph)
 
     first, first_specs = read_files(), read_specs()
     administrator.change(8)
     graph = administrator.access_graph()
-    account.run("import")
+    run_import(account)
+    run_import(account, "--role=*", "--database=*")
     second = read_files()
     assert [
         path for path, text in first.items() if "generated" not in path and not is_subsequence(text, second[path])
     ] == []
     assert first_specs.keys() <= read_specs().keys()
-    assert "nothing to add" in account.run("import").stdout
+    assert "nothing to add" in run_import(account)
     assert read_files() == second
     account.apply()
-    assert_nothing_changes(account, administrator, graph)
-    account.run("import")
+    assert administrator.access_graph() == graph
+    tool.release()
+    assert_nothing_changes(account, administrator, administrator.access_graph())
+    run_import(account)
     assert read_files() == second
 
 

@@ -8,6 +8,7 @@ from functools import partial
 import typer
 
 from freehold.snowflake.kinds.all_kinds import KINDS
+from freehold_cli.commands.importing.access.filters import Addition
 from freehold_cli.commands.importing.account.command import import_account, preflight_account
 from freehold_cli.commands.importing.options import ManifestOptions, SelectionOptions
 from freehold_cli.commands.importing.output import Output
@@ -35,6 +36,7 @@ def import_from_account(selected: SelectionOptions, login_options: LoginOptions,
         login_options,
         provider_config=options.provider_config,
         namespace=options.namespace,
+        warehouse=selected.warehouse,
         # The claims show which manifests in the folder are applied and must be kept.
         needs_cluster=options.overwrite,
     )
@@ -45,6 +47,7 @@ def _import_into_repository(selected: SelectionOptions, login_options: LoginOpti
     """Write or extend the repository. Before the take-over it needs no cluster, because there may be none yet."""
     checkout = open_checkout()
     output = RepositoryOutput(checkout, options, selected)
+    named = _parse_selection(selected)
     selected, options = with_settings_of_file(selected, options)
     is_addition = checkout.has_platform and not checkout.is_example
     read = partial(
@@ -52,6 +55,8 @@ def _import_into_repository(selected: SelectionOptions, login_options: LoginOpti
         # The message about an undeclared grant of a share names its database.
         selection=replace(_parse_selection(selected), with_shares=is_addition),
         declared=checkout.declared if is_addition else None,
+        addition=Addition(checkout.revoking_roles, named) if is_addition else None,
+        for_repository=True,
         needs_claims=is_addition and not checkout.is_migrating,
     )
     found = run_with_login(
@@ -59,6 +64,7 @@ def _import_into_repository(selected: SelectionOptions, login_options: LoginOpti
         login_options,
         provider_config=options.provider_config,
         namespace=options.namespace,
+        warehouse=selected.warehouse,
         needs_cluster=checkout.has_platform,
     )
     output.finish(*found)
@@ -70,7 +76,13 @@ def print_preflight(
     """Print the script that a complete import needs. Exit with 1 if the script may not be enough."""
     selected, options = with_settings_of_file(selected, options)
     plan = partial(preflight_account, selection=_parse_selection(selected), transfers=transfers)
-    script = run_with_login(plan, login_options, provider_config=options.provider_config, namespace=options.namespace)
+    script = run_with_login(
+        plan,
+        login_options,
+        provider_config=options.provider_config,
+        namespace=options.namespace,
+        warehouse=selected.warehouse,
+    )
     for line in script.lines():
         typer.echo(console.escape_unprintable(line))
     for problem in script.problems:
@@ -90,7 +102,12 @@ def list_unmanaged(
         await report_unmanaged(login, selection, output)
 
     run_with_login(
-        report, login_options, provider_config=options.provider_config, namespace=options.namespace, needs_cluster=True
+        report,
+        login_options,
+        provider_config=options.provider_config,
+        namespace=options.namespace,
+        warehouse=selected.warehouse,
+        needs_cluster=True,
     )
 
 

@@ -1,13 +1,16 @@
 """Writing the files of an import, either all of them or none.
 
 The files are first written to a temporary folder. A new folder then appears with one rename. In an existing folder,
-the files are moved one by one, and moved back if that fails.
+each file is replaced in one step, so that it exists even if the process is killed. After an error, the old ones return.
 """
 
 from __future__ import annotations
 
+import codecs
 import hashlib
+import os
 import re
+import shutil
 import signal
 import threading
 from collections.abc import Collection, Iterator, Mapping
@@ -66,6 +69,8 @@ def write_folder(folder: Path, files: Mapping[str, str], *, overwrite: bool) -> 
 def replace_files(folder: Path, contents: Mapping[str, bytes], removed: Collection[str] = ()) -> None:
     """Write some files in an existing folder, and remove others together with the folders that become empty.
 
+    The files are written in their order. A replaced file keeps its byte order mark and its permissions.
+
     Raises:
         FolderError, OSError: Nothing was changed.
     """
@@ -77,11 +82,14 @@ def replace_files(folder: Path, contents: Mapping[str, bytes], removed: Collecti
             raise FolderError(f"{folder / path} is a folder, not a file; move it")
     # A rename works only within one file system, and the folder may be a mount point.
     with _staged(contents, folder) as new, ExitStack() as undo:
-        for number, path in enumerate((*removed, *contents)):
-            if (folder / path).is_symlink() or (folder / path).exists():
-                _move(folder / path, new.with_name(f"old-{number}"), undo)
-            if path in contents:
-                _move(new / path, folder / path, undo)
+        for number, path in enumerate((*contents, *removed)):
+            target, backup = folder / path, new.with_name(f"old-{number}")
+            if path in contents and os.path.lexists(target):
+                _replace(new / path, target, backup, undo)
+            elif path in contents:
+                _move(new / path, target, undo)
+            elif os.path.lexists(target):
+                _move(target, backup, undo)
         undo.pop_all()
     for parent in sorted({parent for path in removed for parent in Path(path).parents[:-1]}, reverse=True):
         with suppress(OSError):  # it has other files
@@ -97,6 +105,17 @@ def _staged(contents: Mapping[str, bytes], parent: Path) -> Iterator[Path]:
             (new / path).parent.mkdir(parents=True, exist_ok=True)
             (new / path).write_bytes(data)
         yield new
+
+
+def _replace(source: Path, target: Path, backup: Path, undo: ExitStack) -> None:
+    shutil.copy2(target, backup, follow_symlinks=False)
+    if not target.is_symlink():
+        with target.open("rb") as stream:
+            if stream.read(len(codecs.BOM_UTF8)) == codecs.BOM_UTF8:
+                source.write_bytes(codecs.BOM_UTF8 + source.read_bytes().removeprefix(codecs.BOM_UTF8))
+        shutil.copymode(target, source)
+    source.replace(target)
+    undo.callback(backup.replace, target)
 
 
 def _move(source: Path, target: Path, undo: ExitStack) -> None:

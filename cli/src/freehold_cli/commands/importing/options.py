@@ -17,6 +17,8 @@ from freehold_cli.library.options import (
     PROVIDER_CONFIG,
     ROLE,
     SCHEMA,
+    WAREHOUSE,
+    parse_name,
 )
 
 
@@ -29,7 +31,7 @@ class Layout(StrEnum):
 
 @dataclass(frozen=True)
 class SelectionOptions:
-    """An option group for `with_option_groups`."""
+    """The options that only the import of an account has. An option group for `with_option_groups`."""
 
     database: Annotated[list[str] | None, DATABASE.option("Import it and its contents. Can be a pattern.")] = None
     schema: Annotated[
@@ -37,7 +39,7 @@ class SelectionOptions:
     ] = None
     role: Annotated[list[str] | None, ROLE.option("Import it and its access. Can be a pattern.")] = None
     kind: Annotated[
-        list[str] | None, KIND.option("Import only these. Use all to include tables, views and people.")
+        list[str] | None, KIND.option("Import only these. Use all to include tables, views, code and people.")
     ] = None
     owner: Annotated[
         list[str] | None, typer.Option(metavar="ROLE", help="Import only the objects that these roles own.")
@@ -45,6 +47,9 @@ class SelectionOptions:
     exclude_database: Annotated[
         list[str] | None,
         typer.Option(metavar="PATTERN", help="Leave out these databases, their contents and the grants on them."),
+    ] = None
+    warehouse: Annotated[
+        str | None, WAREHOUSE.option("It reads policies and tags. Defaults to that of the login.", parser=parse_name)
     ] = None
 
 

@@ -24,12 +24,13 @@ from freehold.api.common import DNS_LABEL
 from freehold.base.text import format_names, pluralize
 from freehold.kube.objects import Key
 from freehold.snowflake.tenancy.allowlists import Permissions
+from freehold_cli.commands.importing.access.filters import ADVICE_BY_REASON
 from freehold_cli.commands.importing.cost import estimate_statements_per_day
 from freehold_cli.commands.importing.folder import FolderError, check_folder, displaced_files, write_folder
 from freehold_cli.commands.importing.manifests import KUSTOMIZATION, Folder, Manifests, RenderOptions, render_folder
 from freehold_cli.commands.importing.options import ManifestOptions
 from freehold_cli.commands.importing.requirements import Sections, summarize
-from freehold_cli.commands.importing.result import PREFLIGHT_ADVICE, ImportResult, PropertyNote
+from freehold_cli.commands.importing.result import PREFLIGHT_ADVICE, ImportResult, PropertyNote, Skipped
 from freehold_cli.library import console
 from freehold_cli.library.account.gaps import Gap
 from freehold_cli.library.manifests.documents import ManifestError
@@ -68,6 +69,7 @@ class Output:
     def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
         """Write the folder and print the summary. Exits with 1 if the folder is incomplete."""
         installation, options = installation or Installation(), self.options
+        exit_after_outage(result)
         rendering = RenderOptions(options.namespace, options.provider_config, options.observe, options.layout)
         folder = render_folder(result, rendering)
         if folder.files:
@@ -121,6 +123,15 @@ def check_names(namespace: str | None, provider_config: str | None) -> None:
         raise console.fail(message, console.EXIT_USAGE)
 
 
+def exit_after_outage(result: ImportResult) -> None:
+    """Exit with 2 if Snowflake did not answer a read. The files would have roles without their access, for example."""
+    if outages := [gap for gap in result.gaps if gap.is_outage]:
+        _print_gaps(outages)
+        raise console.fail(
+            "Snowflake did not answer, so nothing was written; run the command again", console.EXIT_USAGE
+        )
+
+
 def exit_on_failures(result: ImportResult) -> None:
     """List everything that could not be converted, and exit with 1 if there is any, or if there is a gap."""
     for each in sorted(set(result.failures), key=lambda each: (each.source, each.reason)):
@@ -130,7 +141,8 @@ def exit_on_failures(result: ImportResult) -> None:
             "the import is incomplete, because a read has failed; run the command again, or select fewer objects"
         )
     if result.gaps:
-        raise console.fail(f"the import is incomplete, because not everything is visible; {PREFLIGHT_ADVICE}")
+        remedy = "use --warehouse" if all(gap.needs_warehouse for gap in result.gaps) else PREFLIGHT_ADVICE
+        raise console.fail(f"the import is incomplete, because not everything is visible; {remedy}")
     if result.failures:
         raise console.fail(f"{pluralize(len(set(result.failures)), 'item')} could not be converted")
 
@@ -169,10 +181,11 @@ def _print_summary(folder: Folder, out: Path, installation: Installation) -> Non
 def print_skipped(result: ImportResult) -> None:
     """Print the objects and grants without a resource, by their reason."""
     sources: dict[str, list[str]] = defaultdict(list)
-    for each in result.skipped:
+    skipped = [each for each in result.skipped if each.reason not in ADVICE_BY_REASON]
+    for each in skipped:
         sources["could not be converted" if each.is_failure else each.reason].append(each.source)
     if sources:
-        console.print_heading(f"\nSkipped {len(result.skipped):,}:")
+        console.print_heading(f"\nSkipped {len(skipped):,}:")
         rows = [(why, f"{len(each):,}", _examples(sorted(set(each)))) for why, each in sorted(sources.items())]
         console.print_table(("REASON", "COUNT", "EXAMPLES"), rows)
     if result.types_without_kind:
@@ -181,8 +194,9 @@ def print_skipped(result: ImportResult) -> None:
 
 
 def print_remarks(manifests: Manifests) -> None:
-    """Print the properties, objects and Secrets that the manifests lack."""
+    """Print the grants, properties, objects and Secrets that the manifests lack."""
     result = manifests.result
+    _print_withheld(result.skipped)
     _print_properties(
         "Snowflake does not show these properties. Declare them for the objects that have them:", result.not_shown
     )
@@ -204,6 +218,15 @@ def print_requirements(sections: Sections) -> None:
     for sentence, lists in sections:
         console.print_heading(f"\n{sentence}")
         console.print_fields(list(summarize(lists)))
+
+
+def _print_withheld(skipped: Sequence[Skipped]) -> None:
+    """Print the grants that somebody may expect in the files, with the way to declare them."""
+    for reason, advice in ADVICE_BY_REASON.items():
+        if grants := sorted(each.source for each in skipped if each.reason == reason):
+            console.print_heading(f"\nNot declared: {reason} ({len(grants):,}):")
+            typer.echo(console.escape_unprintable(f"  {format_names(grants)}"))
+            typer.echo(console.wrap(advice))
 
 
 def _print_properties(heading: str, notes: Sequence[PropertyNote]) -> None:

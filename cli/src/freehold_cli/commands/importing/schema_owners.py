@@ -28,12 +28,14 @@ class Schemas:
         foreign: Those of loaders and developers.
         undecided: Those that belong to a loader if a hidden user is one.
         is_complete: False if the listing may lack a schema.
+        provided: Those of Snowflake and of teams. No option imports them.
     """
 
     own: frozenset[Parts] = frozenset()
     foreign: frozenset[Parts] = frozenset()
     undecided: frozenset[Parts] = frozenset()
     is_complete: bool = True
+    provided: frozenset[Parts] = frozenset()
 
     def is_unknown(self, schema: Parts) -> bool:
         """Return True if a gap hides whether the schema is foreign."""

@@ -16,12 +16,13 @@ from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.kinds.common.user_types import PASSWORDLESS_TYPES
 from freehold.snowflake.kinds.principals.user import SCIM_PROVISIONER_ROLES
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold_cli.commands.report import actions
 from freehold_cli.commands.report.finding import Cell, Finding, Path, PrincipalList, Rows, Severity, UsersOf
 from freehold_cli.commands.report.unused_credentials import find_unused_credentials
 from freehold_cli.library.account.gaps import Topic
 from freehold_cli.library.account.left_alone import why_left_alone
-from freehold_cli.library.account.provided_grants import is_provided_grant
+from freehold_cli.library.account.provided_grants import is_provided_grant, is_provided_object
 from freehold_cli.library.account.snapshot import Securable, Snapshot, User, UserDetails
 from freehold_cli.library.options import DEFAULT_REPORT_ROLE, DEFAULT_ROLE
 
@@ -275,7 +276,9 @@ def _outside_sysadmin(snapshot: Snapshot) -> Finding:
         if role.type != "ROLE" or principal in expected or principal in unheld:
             continue
         # SYSADMIN is not meant to manage users and roles, or the integration of an identity provider.
-        owned = sum(grant.type not in ("USER", "ROLE", "INTEGRATION") for grant in _owned_by(graph, role))
+        # Nor the databases of the users that SCIM has dropped.
+        own = (grant for grant in _owned_by(graph, role) if not is_reserved_name(grant.parts))
+        owned = sum(grant.type not in ("USER", "ROLE", "INTEGRATION") for grant in own)
         if owned or not (principal in administrators or _is_of_scim(role)):
             parents = _list(each.grantee for each in graph.members_of(principal) if each.grantee.is_role)
             action = actions.grant_to_sysadmin(role, is_administrator=principal in administrators)
@@ -294,7 +297,9 @@ def _outside_sysadmin(snapshot: Snapshot) -> Finding:
 
 
 def _custom_roles(snapshot: Snapshot) -> list[Securable]:
-    return [each for each in snapshot.roles if each.principal.is_role and each.name not in SYSTEM_ROLES]
+    """Return the roles that an administrator can drop or move. Those that Snowflake has made have no owner."""
+    roles = (each for each in snapshot.roles if each.principal.is_role and each.name not in SYSTEM_ROLES)
+    return [role for role in roles if role.owner or not is_provided_object(role.type, role.principal.parts)]
 
 
 def _is_of_scim(role: Securable) -> bool:
@@ -325,6 +330,14 @@ def _is_by_choice(graph: AccessGraph, listed: ListedGrant) -> bool:
     return any(_is_by_choice(graph, inherited) for inherited in graph.grants_to(role))
 
 
+def _describe_provided(grants: Iterable[ListedGrant]) -> str:
+    """Return the sentence about the grants that Snowflake gives to PUBLIC, and that an administrator can revoke."""
+    provided = (listed.grant for listed in grants if is_provided_grant(listed) and not listed.built_in)
+    privileges = sorted(grant.privilege for grant in provided if grant.type == "ACCOUNT")
+    among = f" On the account, Snowflake gives {format_names(privileges, None)}." if privileges else ""
+    return f"The grants that Snowflake makes are left out.{among}"
+
+
 def _public(snapshot: Snapshot) -> Finding:
     objects, rows = _index_objects(snapshot), Rows()
     grants = snapshot.graph.grants_to(PUBLIC)
@@ -338,7 +351,7 @@ def _public(snapshot: Snapshot) -> Finding:
         "public-grants",
         Severity.HIGH,
         "Grants to PUBLIC",
-        "Every user and role has these privileges and roles. The grants that Snowflake makes are left out.",
+        f"Every user and role has these privileges and roles. {_describe_provided(grants)}",
         f"Grant each to the roles that need it, and then revoke it from PUBLIC. {_AS_ACCOUNTADMIN}",
         ("Privileges", "On", "Name", "Users", "Action"),
         rows,

@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass
 
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
-from freehold_cli.library import console
+from freehold_cli.library import console, team_roles
 
 _TEAM = re.compile(r"[a-z][a-z0-9]{0,62}")
 """A hyphen would become an underscore, and `SALES_*` would then include the objects of the team `sales-eu`."""
@@ -29,7 +29,7 @@ class TenantNames:
     @property
     def user(self) -> str:
         """The Snowflake user of the ProviderConfig."""
-        return f"FREEHOLD_{self.prefix}"
+        return team_roles.login_role(self.prefix)
 
     @property
     def role(self) -> str:
@@ -39,7 +39,7 @@ class TenantNames:
     @property
     def code_role(self) -> str:
         """The role that the team's views, tasks and other code run as."""
-        return f"{self.prefix}_CODE"
+        return team_roles.code_role(self.prefix)
 
     def has_prefix(self, name: str) -> bool:
         """Return True if the team's manifests may give this name to an object."""

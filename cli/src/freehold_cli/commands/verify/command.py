@@ -20,6 +20,7 @@ from freehold.base.text import format_names, pluralize
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.commands.verify.account import GuardedAccount, PrefixedObject
 from freehold_cli.commands.verify.credits import new_query_tag, read_credits
+from freehold_cli.commands.verify.import_probes import IMPORT_PROBES
 from freehold_cli.commands.verify.lifecycle import STEPS, KindResult, Outcome
 from freehold_cli.commands.verify.listings import time_listings
 from freehold_cli.commands.verify.options import VerifyOptions
@@ -27,7 +28,7 @@ from freehold_cli.commands.verify.recording import Recorder
 from freehold_cli.commands.verify.run import Report, Run
 from freehold_cli.commands.verify.safety import Limits
 from freehold_cli.commands.verify.samples import MOST_USED, SKIPPED, VERIFIED, warehouse_name
-from freehold_cli.commands.verify.view_probes import run_view_probes
+from freehold_cli.commands.verify.view_probes import VIEW_PROBES, run_view_probes
 from freehold_cli.library import console
 from freehold_cli.library.account.login.progress import show_progress
 from freehold_cli.library.account.login.run import EXIT_INTERRUPTED, on_signals, run_with_login
@@ -158,7 +159,7 @@ async def _execute(plan: Run, account: GuardedAccount, cleanup_command: str) -> 
         with show_progress() as progress:
             await plan.execute(account, progress)
         if plan.report.complete:
-            plan.report.probes += await run_view_probes(account)
+            plan.report.probes += await run_view_probes(account, (*VIEW_PROBES, *IMPORT_PROBES))
             await plan.check_visibility(account)
             await plan.check_commands()
             plan.report.listings = await time_listings(account)

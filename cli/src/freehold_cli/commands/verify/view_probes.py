@@ -7,7 +7,7 @@ own rows. Only their answers are recorded.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
@@ -148,10 +148,10 @@ VIEW_PROBES = (
 )
 
 
-async def run_view_probes(account: GuardedAccount) -> list[ProbeResult]:
-    """Run all of them. One that may not read its view, or finds no example, contradicts no assumption."""
+async def run_view_probes(account: GuardedAccount, probes: Sequence[ViewProbe] = VIEW_PROBES) -> list[ProbeResult]:
+    """Run the probes. One that may not read its view, or finds no example, contradicts no assumption."""
     with account.unrecorded():
-        return [await _ask(account, probe) for probe in VIEW_PROBES]
+        return [await _ask(account, probe) for probe in probes]
 
 
 async def _ask(account: GuardedAccount, probe: ViewProbe) -> ProbeResult:

@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from freehold.base.text import format_names
-from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS
-from freehold.snowflake.client.errors import ListingTimedOut, LoginFailed, SnowflakeError
+from freehold.snowflake.client.error_codes import NOT_VISIBLE_ERRORS, ErrorClass
+from freehold.snowflake.client.errors import NO_WAREHOUSE_NUMBERS, ListingTimedOut, LoginFailed, SnowflakeError
 
 _UNAVAILABLE_NUMBERS = frozenset({3030, 93079})
 """The errors of a query about a database whose share, or an application, that its provider has withdrawn."""
@@ -41,22 +41,27 @@ class Gap:
         cause: The reason, or "" if it is unknown or part of the subject.
         statement: The query that failed, or "" if none did.
         needs_privileges: False if no grant would close the gap, as after a timeout.
+        is_outage: Snowflake did not answer, so the next run may have no such gap.
+        needs_warehouse: The login has no warehouse that its role can use.
     """
 
     subject: str
     cause: str = ""
     statement: str = ""
     needs_privileges: bool = True
+    is_outage: bool = field(default=False, compare=False)
+    needs_warehouse: bool = field(default=False, compare=False)
 
     @classmethod
     def of(cls, subject: str, error: SnowflakeError) -> Gap:
         """Return the gap that a failed query leaves. Raise the error if the login is lost."""
         raise_if_login_lost(error)
         if is_refusal(error):
-            return cls(subject, str(error), error.statement)
+            return cls(subject, str(error), error.statement, needs_warehouse=error.number in NO_WAREHOUSE_NUMBERS)
         # The remedy of such an error is about a resource, and the message of the timeout repeats the statement.
         cause = "it reached the statement timeout" if isinstance(error, ListingTimedOut) else error.problem
-        return cls(subject, cause, error.statement, needs_privileges=False)
+        is_outage = may_be_outage(error) or error.error_class is ErrorClass.THROTTLED
+        return cls(subject, cause, error.statement, needs_privileges=False, is_outage=is_outage)
 
     def __str__(self) -> str:
         failed = f"{self.statement} failed" if self.statement else ""
@@ -72,6 +77,11 @@ def raise_if_login_lost(error: SnowflakeError) -> None:
 def is_refusal(error: SnowflakeError) -> bool:
     """Return True if the role lacks a privilege or a warehouse, or if the object does not exist."""
     return error.error_class in NOT_VISIBLE_ERRORS and not isinstance(error, LoginFailed)
+
+
+def may_be_outage(error: SnowflakeError) -> bool:
+    """Return True if a statement got no response, or if its session has ended although the client has retried."""
+    return error.error_class is ErrorClass.SESSION or (error.number is None and not error.outcome_known)
 
 
 def is_withdrawn(error: SnowflakeError) -> bool:
@@ -92,10 +102,10 @@ def merge_by_cause(gaps: Iterable[Gap]) -> Iterator[Gap]:
     groups = defaultdict[tuple[str, str, bool], set[Gap]](set)
     for gap in gaps:
         groups[gap.cause, statement_form(gap.statement), gap.needs_privileges].add(gap)
-    for (cause, _, needs_privileges), group in groups.items():
+    for (cause, _, _), group in groups.items():
         if not cause:
             yield from sorted(group)
             continue
         subjects = format_names(sorted({gap.subject for gap in group}))
         statements = format_names(sorted({gap.statement for gap in group}), limit=1)
-        yield Gap(subjects, cause, statements, needs_privileges)
+        yield replace(min(group), subject=subjects, statement=statements)

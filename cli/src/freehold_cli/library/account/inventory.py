@@ -28,6 +28,7 @@ from freehold.snowflake.grants.object_scope import subtypes_of
 from freehold.snowflake.kinds.all_kinds import OBJECT_TYPES, kind_of
 from freehold.snowflake.model.kind import Kind, ObjectKind
 from freehold.snowflake.model.observation import Observation, Row, parse_argument_types
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold.snowflake.sql.securables import Scope
 from freehold_cli.library.account.gaps import Gap, is_refusal, is_withdrawn, raise_if_login_lost
 from freehold_cli.library.account.reader import TAG, AccountReader, Progress
@@ -43,7 +44,7 @@ _FEW_SCHEMAS = 8
 _ALWAYS_LISTED = frozenset({"DATABASE", "SCHEMA", "ROLE", "USER"})
 """The types of which SHOW lists every object for a role that sees all objects."""
 
-_SYSTEM_DATABASES = frozenset({"SNOWFLAKE", "SNOWFLAKE_SAMPLE_DATA", "SNOWFLAKE_LEARNING_DB"})
+_SYSTEM_DATABASES = frozenset({"SNOWFLAKE", "SNOWFLAKE_SAMPLE_DATA", "SNOWFLAKE_LEARNING_DB", "WORKSHEETS_APP"})
 _SYSTEM_SCHEMA = "INFORMATION_SCHEMA"
 PRIVATE_DATABASE_KINDS = ("APPLICATION", "PERSONAL DATABASE")
 """The kinds in SHOW DATABASES that hide their contents and have no database roles. Each user of Workspaces has a
@@ -113,7 +114,8 @@ _Needed = frozenset[tuple[str, ...]] | None
 class Inventory:
     """Lists each type once. Built-in functions, INFORMATION_SCHEMA and the contents of system databases are omitted.
 
-    All methods raise LoginFailed if the login is lost.
+    All methods raise LoginFailed if the login is lost. With `omits_reserved`, a listing that is split sends no
+    statement for a database or schema with a reserved name.
 
     Attributes:
         failures: The gap of each listing that is incomplete, by the keywords of its type and its container. The rows
@@ -121,8 +123,9 @@ class Inventory:
         unavailable: The keywords of the optional types that cannot be listed.
     """
 
-    def __init__(self, reader: AccountReader, progress: Progress) -> None:
+    def __init__(self, reader: AccountReader, progress: Progress, *, omits_reserved: bool = False) -> None:
         self._reader = reader
+        self._omits_reserved = omits_reserved
         self._progress = progress
         self._listings: dict[tuple[ListedType, tuple[str, ...], _Needed], asyncio.Task[_Listing]] = {}
         self._listed: dict[tuple[str, Name], ListedObject] = {}
@@ -140,6 +143,14 @@ class Inventory:
         """Return the limits of the login's role, which are read once."""
         self._visibility = self._visibility or await read_visibility(self._reader)
         return self._visibility
+
+    async def sees_all_owners(self) -> bool:
+        """Return True if an empty owner means that no role owns an object. A failed query returns False."""
+        try:
+            return await self._reader.snowflake.can_see_all_objects(self._reader.settings, TAG)
+        except SnowflakeError as error:
+            raise_if_login_lost(error)
+            return False
 
     async def is_standard_edition(self) -> bool:
         """Return True if the account is known to lack the types of Enterprise Edition."""
@@ -235,9 +246,11 @@ class Inventory:
         return _Listing(has_failed=not gap.needs_privileges)
 
     async def _is_foreign_or_dropped(self, container: tuple[str, ...]) -> bool:
-        """Return True for a container that is gone, or that is private to a user or an application."""
+        """Return True for a container that is gone, or that belongs to Snowflake, a user or an application."""
         database = self._listed.get(("DATABASES", Name(container[:1])))
-        if database and database.row.get("kind") in PRIVATE_DATABASE_KINDS:
+        if is_reserved_name(container) or (database and database.row.get("kind") in PRIVATE_DATABASE_KINDS):
+            return True
+        if database and not database.owner and await self.sees_all_owners():
             return True
         return await self.has_vanished(CONTAINER_TYPES[len(container)], Name(container))
 
@@ -271,6 +284,8 @@ class Inventory:
         part_type = ListedType.of(kind_of(CONTAINER_TYPES[len(within) + 1]))
         parts = await self._listing(part_type, within)
         pending = [part.parts for part in parts.objects if not is_system_database(part.parts[0])]
+        if self._omits_reserved:
+            pending = [part for part in pending if not is_reserved_name(part)]
         if needed is not None:
             pending = [part for part in pending if part in needed]
         if self.has_gap(part_type, within):
@@ -378,10 +393,12 @@ def is_system_database(name: str) -> bool:
 
 
 def is_local_database(database: ListedObject) -> bool:
-    """Return False if a share, a primary database, an application or a user provides the contents of a database."""
+    """Return False if Snowflake, a share, a primary database, an application or a user provides its contents."""
     row = database.row
     is_standard = row.get("kind", "STANDARD") == "STANDARD"
-    return is_standard and not (row.get("origin") or is_system_database(database.parts[0]))
+    return is_standard and not (
+        row.get("origin") or is_system_database(database.parts[0]) or is_reserved_name(database.parts)
+    )
 
 
 def _is_in_system_container(parts: tuple[str, ...]) -> bool:

@@ -10,6 +10,7 @@ from freehold.snowflake.kinds.all_kinds import kind_of
 from freehold.snowflake.kinds.principals.user import FROM_ORGANIZATION_COLUMN, is_from_organization
 from freehold.snowflake.model.observation import is_blank
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold_cli.library.account.inventory import Inventory, is_system_database
 from freehold_cli.library.account.provided_grants import is_provided_grant
 
@@ -62,6 +63,8 @@ def why_left_alone(
 
 
 def _is_on_system_object(grant: Grant) -> bool:
-    """Return True for a privilege in a database that Snowflake provides."""
+    """Return True for a privilege in a database that Snowflake provides, and any grant on a reserved name."""
+    if is_reserved_name(grant.parts):
+        return True
     is_by_choice = grant.is_membership or grant.privilege == IMPORTED_PRIVILEGES
     return not is_by_choice and grant.type != "APPLICATION" and any(map(is_system_database, database_of(grant)))

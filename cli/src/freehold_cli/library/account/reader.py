@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, TypeVar
 from freehold.base import sql
 from freehold.base.concurrency import run_concurrently
 from freehold.base.sql import Sql
-from freehold.snowflake.client.error_codes import ErrorClass
 from freehold.snowflake.client.errors import (
+    NO_WAREHOUSE_NUMBERS,
     NOT_VISIBLE_NUMBERS,
     STATEMENT_TIMED_OUT,
     LoginFailed,
@@ -22,7 +22,7 @@ from freehold.snowflake.client.errors import (
 )
 from freehold.snowflake.model.observation import Row
 from freehold.snowflake.sql.query_tag import QueryTag
-from freehold_cli.library.account.gaps import is_refusal, raise_if_login_lost, statement_form
+from freehold_cli.library.account.gaps import is_refusal, may_be_outage, raise_if_login_lost, statement_form
 
 if TYPE_CHECKING:  # The offline importers use this module, and must not load the Snowflake driver.
     from freehold.snowflake.client.client import SnowflakeClient
@@ -106,11 +106,14 @@ class AccountReader:
         except SnowflakeError as error:
             raise_if_login_lost(error)
             self._timeouts[form] += error.number == STATEMENT_TIMED_OUT
-            if _may_be_outage(error):
+            if may_be_outage(error):
                 await self._check_login()
             if error.number in NOT_VISIBLE_NUMBERS:
                 # The usual remedy can be a transfer of ownership, which reading never needs.
                 error.remedy = ""
+            if error.number in NO_WAREHOUSE_NUMBERS and not self.settings.warehouse:
+                # The usual remedy is about a ProviderConfig, which a connection does not have.
+                error.remedy = "Use --warehouse with a warehouse that the role may use."
             raise
         self._timeouts[form] = 0
         return rows
@@ -132,8 +135,3 @@ class AccountReader:
             raise
         except SnowflakeError as error:
             raise Unreachable(f"the connection to Snowflake is lost: {error.problem}; run the command again") from error
-
-
-def _may_be_outage(error: SnowflakeError) -> bool:
-    """Return True if a statement got no response, or if its session has ended although the client has retried."""
-    return error.error_class is ErrorClass.SESSION or (error.number is None and not error.outcome_known)

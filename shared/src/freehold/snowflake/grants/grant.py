@@ -152,6 +152,12 @@ class Grant(NamedTuple):
         return self.privilege == MEMBER or (self.privilege == "USAGE" and self.type in ROLE_TYPES)
 
     @property
+    def is_on_relation(self) -> bool:
+        """True for a privilege on a single table or view of any type."""
+        is_single = not self.future and bool(self.parts[2:]) and self.type in SECURABLES
+        return is_single and namespace_class_of(self.type) == "TABLE"
+
+    @property
     def is_inherited(self) -> bool:
         """True for one grant on a container that all its objects inherit."""
         return self.privilege.startswith(f"{bindings.INHERITED} ")

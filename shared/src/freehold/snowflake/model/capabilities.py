@@ -324,7 +324,10 @@ class ImportOptions:
         searches: Find the bindings of a binding kind.
         grants: Takes the place of `searches` for a grant, because all grants are listed together.
         provisioner: The field with the role through which an identity provider manages users and roles.
-        on_request: The kind is imported only if it is named. This is implied for tables and views.
+        on_request: The kind is imported only if it is named. This is implied for tables, views and other code, apart
+            from policies.
+        listed_as: The `type` in the SHOW row of its objects, if their adoption check needs a query. That query is not
+            sent for another type, where Snowflake may refuse it.
     """
 
     adjust: Callable[[Observation, Mapping[str, Any]], Mapping[str, object]] = lambda _observation, _values: {}
@@ -339,6 +342,7 @@ class ImportOptions:
     grants: GrantImport | None = None
     provisioner: str = ""
     on_request: bool = False
+    listed_as: str = ""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -300,7 +300,7 @@ class GrantReader:
                 by_member[member].append(row)
         grant = Grant("USAGE", *role)
         found = {each: GranteeGrants({grant: merge_rows(each, own)}) for each, own in by_member.items()}
-        return RoleGrants(role, listed, found, unknown, listed.problem or problem)
+        return RoleGrants(role, listed, found, unknown, listed.problem or problem, self.observer.role)
 
     async def _list_members(self, role: Grantee) -> tuple[list[Row], str]:
         """Return the rows of SHOW GRANTS OF, and the reason if they are not all."""

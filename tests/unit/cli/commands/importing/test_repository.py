@@ -135,9 +135,9 @@ def test_import_before_any_apply_needs_no_cluster_and_adds_only_what_is_new(acco
     assert "nothing to add" in result.stdout
     assert "no cluster was read" in result.stderr
     assert read_files() == before
-    account.by_hand("CREATE SEQUENCE SHOP.RAW.S; CREATE DATABASE CI_2", "SYSADMIN")
+    account.by_hand("CREATE STAGE SHOP.RAW.S; CREATE DATABASE CI_2", "SYSADMIN")
     account.run("import", has_cluster=False)
-    assert read_specs()[Key("Sequence", "n", "shop.raw.s")]["deletionPolicy"] == "Orphan"
+    assert read_specs()[Key("InternalStage", "n", "shop.raw.s")]["deletionPolicy"] == "Orphan"
     assert "CI_2" not in PLATFORM.read_text()
 
 
@@ -247,11 +247,11 @@ def test_removal_is_not_undone(managed: ImportedAccount) -> None:
 
 def test_temporary_member_keeps_its_end_and_a_later_grant_is_named(managed: ImportedAccount) -> None:
     managed.by_hand("GRANT ROLE ANALYST TO USER JOE FOR INTERVAL '1 DAY'")
-    assert "+ user JOE gets the role ANALYST until 20" in managed.run("import").stdout
+    assert "+ user JOE gets the role ANALYST until 20" in managed.run("import", "--role=ANALYST").stdout
     managed.apply()
     managed.wait_two_days()
     managed.by_hand("GRANT ROLE ANALYST TO USER JOE")
-    assert "with an `until` that has passed" in managed.run("import", exit_code=1).stderr
+    assert "with an `until` that has passed" in managed.run("import", "--role=ANALYST", exit_code=1).stderr
 
 
 def test_object_that_the_file_calls_existing_is_not_adopted(managed: ImportedAccount) -> None:

@@ -30,18 +30,29 @@ from freehold_cli.library.platform.all_privileges import ALL_BY_TYPE, is_nearly_
 
 @dataclass(frozen=True)
 class Folded:
-    """The entries of a role, and the grants that no entry can mean: some future grants, and names that contain `*`."""
+    """The entries of a role, and the grants that no entry can mean: some future grants, and names that contain `*`.
+
+    `omitted` has the grants on the objects that get no entry of their own, and that no pattern covers.
+    """
 
     entries: tuple[Entry, ...]
     remaining: tuple[Grant, ...]
+    omitted: tuple[Grant, ...] = ()
 
 
-def fold(role: Parts, grants: Iterable[Grant], objects: Objects, implied: Iterable[Grant] = ()) -> Folded:
+def fold(
+    role: Parts,
+    grants: Iterable[Grant],
+    objects: Objects,
+    implied: Iterable[Grant] = (),
+    unnamed: Collection[Parts] = (),
+) -> Folded:
     """Return entries for the privileges of a role. The result does not depend on the order of the grants.
 
     `implied` are further grants that the role has. An entry may include them, and none is written for their sake.
+    `unnamed` are the tables and views that only a pattern may cover.
     """
-    return _Folding(role, list(grants), objects, implied).run()
+    return _Folding(role, list(grants), objects, implied).run(unnamed)
 
 
 class _Folding:
@@ -60,7 +71,7 @@ class _Folding:
             if is_future and each.type in objects.inventory.objects and not is_pattern(each.parts):
                 self._future[each.type, each.parts].add(each.privilege)
 
-    def run(self) -> Folded:
+    def run(self, unnamed: Collection[Parts]) -> Folded:
         containers = sorted({parts for _, parts in self._future})
         databases = [each for each in containers if len(each) == 1]
         schemas = sorted({*(each for each in containers if each[1:]), *self._schemas_in(databases)})
@@ -78,9 +89,11 @@ class _Folding:
         for object_type in sorted({each for each, _ in self._future} - {"SCHEMA"}):
             for schema in schemas:
                 self._fold_schema(object_type, schema)
+        keys = [key for key in self._uncovered if key.is_on_relation and key.parts in unnamed]
+        omitted = tuple(map(self._uncovered.pop, keys))
         self._fold_single_objects()
         remaining = sorted(self._uncovered.values(), key=lambda each: (*each[:-1], each.arguments or ()))
-        return Folded(tuple(self._entries), tuple(remaining))
+        return Folded(tuple(self._entries), tuple(remaining), omitted)
 
     def _needing(self, level: str, containers: Iterable[Parts]) -> list[Parts]:
         """Return the containers to try a level on.

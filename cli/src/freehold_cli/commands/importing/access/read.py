@@ -4,22 +4,25 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass
 
 from freehold.claims.model import Claim
 from freehold.snowflake.access.coverage import Coverage
-from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, ListedGrant, Principal
+from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, PUBLIC, ListedGrant, Principal
 from freehold.snowflake.client.errors import SnowflakeError
+from freehold.snowflake.grants.entries import Parts
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.kinds.all_kinds import kind_of
 from freehold.snowflake.kinds.grants.role_access import ROLE_ACCESS
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES, SYSTEM_ROLES
 from freehold_cli.commands.importing.access.facts import derive_facts
+from freehold_cli.commands.importing.access.filters import TOOL_GRANT, GrantFilter, is_public_privilege
 from freehold_cli.commands.importing.access.resources import (
     GRANT_KINDS,
+    convert_role,
     declaring_role,
     fits_role_access,
     other_resources,
-    role_resources,
     why_not_importable,
 )
 from freehold_cli.commands.importing.result import ImportResult, Skipped
@@ -43,6 +46,7 @@ async def read_access(
     provisioners: Collection[str] = (),
     may_be_provisioner: Callable[[str], bool] = lambda _: False,
     skips_user: Callable[[ListedObject], bool] = lambda _: False,
+    grant_filter: GrantFilter = GrantFilter(),  # noqa: B008 - it is immutable
 ) -> ImportResult:
     """Return resources for the access of the selected roles and shares, except for what the account's `claims` cover.
 
@@ -59,7 +63,7 @@ async def read_access(
     grantees = await account.grantees(selection)
     users = await inventory.objects(kind_of("USER")) if selection.is_whole_account else ()
     unread = {Principal("USER", user.parts) for user in users if skips_user(user)}
-    grantees = [grantee for grantee in grantees if grantee not in unread]
+    grantees = [grantee for grantee in grantees if grantee not in unread and grantee not in grant_filter.foreign]
     await account.shared_databases()
     if inventory.has_gap(kind_of("ROLE")) or inventory.has_gap(kind_of("DATABASE")):
         # These listings decide which resource declares a membership, and which grants are IMPORTED PRIVILEGES.
@@ -70,37 +74,44 @@ async def read_access(
     coverage = Coverage(claims, with_released=True)
     objects, gaps = await _read_objects(reader, account, grants, selection, coverage)
     grants = [listed for listed in grants if not inventory.is_dropped_grant(listed)]
-    affected = _find_affected(grants, objects, may_be_provisioner) - account.reader.incomplete
-    gaps += (Gap(f"access of {role}", "it depends on another gap", needs_privileges=False) for role in sorted(affected))
     administrators = {each for each in grants if _is_administrator(each, selection)}
     roles = await inventory.objects(kind_of("ROLE"))
     groups = {Principal.role(role.parts) for role in roles if role.owner in provisioners}
+    organization = await list_organization_principals(inventory)
+    rules = _Rules(selection, grant_filter, excluded or {}, provisioners, organization, groups)
+    wanted, claimed, skipped = rules.divide((each for each in grants if each not in administrators), objects, coverage)
+    single = (listed.grant for listed in wanted)
+    of_tools, unknown = await grant_filter.find_tool_relations(single, inventory, progress, selection)
+    affected = _find_affected(grants, objects, may_be_provisioner)
+    affected.update(listed.grantee for listed in wanted if listed.grant.parts in unknown)
+    affected -= account.reader.incomplete
+    gaps += (Gap(f"access of {role}", "it depends on another gap", needs_privileges=False) for role in sorted(affected))
     incomplete = affected | account.reader.incomplete
+    selected = set(grantees)
     result, declared = _convert(
-        [each for each in grants if each not in administrators],
-        set(grantees),
+        (listed for listed in wanted if declaring_role(listed, selected) not in incomplete),
+        selected,
         objects,
         coverage,
-        incomplete,
-        groups=groups,
-        excluded=excluded or {},
-        provisioners=provisioners,
-        organization=await list_organization_principals(inventory),
+        implied=_usage_of_databases(grants),
+        of_tools=of_tools,
         as_role_access=selection.has_kind(ROLE_ACCESS.name),
     )
-    skipped = [Skipped(each, "access of a privileged role needs --role") for each in sorted(map(str, administrators))]
+    skipped = sorted((*skipped, *result.skipped), key=lambda each: each.source)
+    skipped += (Skipped(each, "access of a privileged role needs --role") for each in sorted(map(str, administrators)))
     unselected = (each for each in result.resources if not selection.has_kind(each.kind))
     skipped += (Skipped(" ".join(each.name), f"needs --kind {each.kind}") for each in unselected)
     if unread:
         skipped.append(Skipped("direct privileges of people", "not read; `freehold report` lists them"))
     if not (selection.is_whole_account or selection.roles):
         skipped.append(Skipped("grants to account roles", "no account role is selected; add --role"))
-    complete = set(grantees) - incomplete - groups if all(map(selection.has_kind, GRANT_KINDS)) else set()
+    members = (listed for listed in grants if listed.grantee not in grant_filter.own)
+    complete = selected - incomplete - groups if all(map(selection.has_kind, GRANT_KINDS)) else set()
     return ImportResult(
         tuple(each for each in result.resources if selection.has_kind(each.kind)),
-        (*skipped, *result.skipped),
+        tuple(skipped),
         gaps=(*account.reader.gaps, *gaps),
-        facts=derive_facts(grants, declared, complete),
+        facts=derive_facts(members, {*claimed, *declared}, complete),
     )
 
 
@@ -153,58 +164,89 @@ def _is_administrator(listed: ListedGrant, selection: Selection) -> bool:
     return is_privileged and listed.grantee.type == "USER" and listed.grant.parts[0] not in selection.roles
 
 
+@dataclass(frozen=True)
+class _Rules:
+    """Decides which grants get a resource. Some attributes are the arguments of `why_left_alone`."""
+
+    selection: Selection
+    grant_filter: GrantFilter
+    excluded: Mapping[Principal, str]
+    provisioners: Collection[str]
+    organization: Collection[Principal]
+    groups: Collection[Principal]
+
+    def why_never_declared(self, listed: ListedGrant) -> str:
+        """Return the reason to skip a grant that every account has, or an empty string."""
+        if is_public_privilege(listed) and PUBLIC.name in self.selection.roles and not why_not_importable(listed):
+            return ""
+        if reason := why_left_alone(listed, self.excluded, self.provisioners, self.organization):
+            return reason
+        if self.grant_filter.is_on_foreign(listed.grant):
+            return "grant on an object of Snowflake or of a team"
+        return self.excluded.get(listed.granted_role or listed.grantee, "")
+
+    def divide(
+        self, grants: Iterable[ListedGrant], objects: Objects, coverage: Coverage
+    ) -> tuple[list[ListedGrant], list[ListedGrant], list[Skipped]]:
+        """Return the grants to declare, the claimed ones, and the reason for each that is not to be declared."""
+        wanted, claimed, skipped = [], [], []
+        for listed in grants:
+            created_on = objects.created_on.get((listed.grant.type, listed.grant.parts))
+            if reason := self.why_never_declared(listed):
+                skipped.append(Skipped(str(listed), reason, is_routine=True))
+            elif coverage.declares(listed, objects.inventory, created_on):
+                skipped.append(Skipped(str(listed), "already claimed"))
+                claimed.append(listed)
+            elif _is_member_of_group(listed, self.groups):
+                skipped.append(Skipped(str(listed), "member of a group of SCIM"))
+            elif reason := self.grant_filter.why_withheld(listed, self.selection):
+                skipped.append(Skipped(str(listed), reason))
+            else:
+                wanted.append(listed)
+        return wanted, claimed, skipped
+
+
 def _convert(
-    grants: Iterable[ListedGrant],
+    wanted: Iterable[ListedGrant],
     grantees: Collection[Principal],
     objects: Objects,
     coverage: Coverage,
-    incomplete: Collection[Principal],
     *,
-    groups: Collection[Principal],
-    excluded: Mapping[Principal, str],
-    provisioners: Collection[str],
-    organization: Collection[Principal],
+    implied: Mapping[Principal, list[Grant]],
+    of_tools: Collection[Parts],
     as_role_access: bool,
 ) -> tuple[ImportResult, set[ListedGrant]]:
-    """Return the result, and the grants that its resources declare or that are claimed."""
+    """Return the result, and the grants that were converted. Only a pattern declares a grant on one `of_tools`."""
     by_role: defaultdict[Principal, list[ListedGrant]] = defaultdict(list)
-    implied: defaultdict[Principal, list[Grant]] = defaultdict(list)
-    others, skipped, claimed = [], [], []
-    for listed in grants:
-        if listed.grant.type == "DATABASE" and listed.grant.privilege == "USAGE":
-            implied[listed.grantee].append(listed.grant)
-        if reason := why_left_alone(listed, excluded, provisioners, organization) or excluded.get(
-            listed.granted_role or listed.grantee
-        ):
-            skipped.append(Skipped(str(listed), reason, is_routine=True))
-        elif coverage.declares(
-            listed, objects.inventory, objects.created_on.get((listed.grant.type, listed.grant.parts))
-        ):
-            skipped.append(Skipped(str(listed), "already claimed"))
-            claimed.append(listed)
-        elif _is_member_of_group(listed, groups):
-            skipped.append(Skipped(str(listed), "member of a group of SCIM"))
-        elif declaring_role(listed, grantees) in incomplete:
-            continue
-        elif reason := why_not_importable(listed):
-            skipped.append(Skipped(str(listed), reason, is_failure=True))
-        elif as_role_access and fits_role_access(listed):
+    others, skipped, omitted = [], [], []
+    for listed in wanted:
+        problem = why_not_importable(listed)
+        if not problem and as_role_access and fits_role_access(listed):
             by_role[declaring_role(listed, grantees)].append(listed)
+        elif listed.grant.is_on_relation and listed.grant.parts in of_tools:
+            omitted.append(listed)
+        elif problem:
+            skipped.append(Skipped(str(listed), problem, is_failure=True))
         else:
             others.append(listed)
-    resources = [
-        resource
-        for role, each in sorted(by_role.items())
-        for resource in role_resources(
-            role,
-            each,
-            objects,
-            implied=implied[role],
-            existing=coverage.count_role_access(role),
-        )
-    ]
-    result = ImportResult((*resources, *other_resources(others)), tuple(sorted(skipped, key=lambda each: each.source)))
-    return result, {*claimed, *others, *(listed for of_role in by_role.values() for listed in of_role)}
+    resources = []
+    for role, grants in sorted(by_role.items()):
+        existing = coverage.count_role_access(role)
+        own, left = convert_role(role, grants, objects, implied=implied[role], unnamed=of_tools, existing=existing)
+        resources += own
+        omitted += (ListedGrant(role, grant) for grant in left)
+    skipped += (Skipped(str(listed), TOOL_GRANT) for listed in omitted)
+    result = ImportResult((*resources, *other_resources(others)), tuple(skipped))
+    return result, {*others, *(listed for of_role in by_role.values() for listed in of_role)}
+
+
+def _usage_of_databases(grants: Iterable[ListedGrant]) -> Mapping[Principal, list[Grant]]:
+    """Return the USAGE of each grantee on databases. A level on a schema includes it, even if it is claimed."""
+    usage = defaultdict[Principal, list[Grant]](list)
+    for listed in grants:
+        if listed.grant.type == "DATABASE" and listed.grant.privilege == "USAGE":
+            usage[listed.grantee].append(listed.grant)
+    return usage
 
 
 def _is_member_of_group(listed: ListedGrant, groups: Collection[Principal]) -> bool:

@@ -8,7 +8,7 @@ from functools import cache
 
 from freehold.base.text import format_time
 from freehold.snowflake.access.listed_grant import ListedGrant, Principal
-from freehold.snowflake.grants.entries import Entry, is_pattern
+from freehold.snowflake.grants.entries import Entry, Parts, is_pattern
 from freehold.snowflake.grants.grant import MEMBER, OWNERSHIP, ROLE_TYPES, Grant
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.grants.role_access import LIST_BY_TYPE, MAX_ENTRIES, ROLE_ACCESS, imported_spec
@@ -89,14 +89,27 @@ def role_resources(
     *,
     implied: Iterable[Grant] = (),
     existing: int = 0,
-) -> Iterator[ImportedResource]:
-    """Yield the RoleAccess of a role, and resources for the grants that remain.
+) -> list[ImportedResource]:
+    """Return the resources of `convert_role`, with which every grant is declared."""
+    return convert_role(role, grants, objects, implied=implied, existing=existing)[0]
+
+
+def convert_role(
+    role: Principal,
+    grants: Iterable[ListedGrant],
+    objects: Objects,
+    *,
+    implied: Iterable[Grant] = (),
+    unnamed: Collection[Parts] = (),
+    existing: int = 0,
+) -> tuple[list[ImportedResource], tuple[Grant, ...]]:
+    """Return the RoleAccess of a role with resources for the grants that remain, and the omitted grants.
 
     Args:
         role: The role.
         grants: Grants that `fits_role_access` accepts, to the role or of the role.
         objects: As for `fold`.
-        implied: As for `fold`.
+        implied, unnamed: As for `fold`.
         existing: The number of RoleAccess resources that the role has. New ones get other names.
     """
     single, privileges = [], []
@@ -110,13 +123,15 @@ def role_resources(
             single.append(Entry(role.parts, each.grant.type, each.grant.parts, privileges=(each.grant.privilege,)))
         else:
             privileges.append(each.grant)
-    folded = fold(role.parts, privileges, objects, implied)
+    folded = fold(role.parts, privileges, objects, implied, unnamed)
     entries = sorted((*single, *folded.entries), key=_entry_order)
+    resources = []
     for number, start in enumerate(range(0, len(entries), MAX_ENTRIES), start=existing + 1):
         spec = imported_spec(role.parts, entries[start : start + MAX_ENTRIES], until_by_user)
         name = role.parts if number == 1 else (*role.parts, str(number))
-        yield ImportedResource(ROLE_ACCESS.name, name, spec, group=role_group(*role.parts))
-    yield from other_resources(ListedGrant(role, each) for each in folded.remaining)
+        resources.append(ImportedResource(ROLE_ACCESS.name, name, spec, group=role_group(*role.parts)))
+    resources += other_resources(ListedGrant(role, each) for each in folded.remaining)
+    return resources, folded.omitted
 
 
 def _entry_order(entry: Entry) -> tuple[object, ...]:

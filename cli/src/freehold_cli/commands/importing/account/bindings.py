@@ -21,12 +21,19 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import PARSE_ERRORS, Observation
 from freehold.snowflake.model.property import Target
 from freehold.snowflake.model.spec import SnowflakeSpec
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold_cli.commands.importing import specs
 from freehold_cli.commands.importing.account.details import Details
 from freehold_cli.commands.importing.account.objects import kinds_by_listing, reserved_hashes
 from freehold_cli.commands.importing.account.omissions import report_omitted
 from freehold_cli.commands.importing.account.owners import NoUsableRole, role_for_binding, why_left_to_administrator
-from freehold_cli.commands.importing.account.scope import ImportScope, describe, is_relation, is_system_object
+from freehold_cli.commands.importing.account.scope import (
+    ImportScope,
+    describe,
+    is_deployed,
+    is_relation,
+    is_system_object,
+)
 from freehold_cli.commands.importing.account.values import NotConvertible, observed_spec
 from freehold_cli.commands.importing.result import ImportedResource, ImportResult, Skipped
 from freehold_cli.commands.importing.schema_owners import schema_of
@@ -124,6 +131,7 @@ class BindingImporter:
             if kinds[0].object_type == search.requires and not (required := [*await scope.inventory.objects(listed)]):
                 return []
         required = [found for found in required if not scope.selection.excludes_contents(found.parts)]
+        required = [found for found in required if not is_reserved_name(found.parts)]
         schemas = sorted({each.parts[:-1] for each in required})
         if search.requires in search.types:
             # A policy can be attached to selected objects from any schema.
@@ -133,7 +141,8 @@ class BindingImporter:
             holders.append((_ACCOUNT, None))
         for listed, kinds in kinds_by_listing().items():
             # Each table would cost a statement.
-            is_wanted = kind.name in scope.selection.kinds or not is_relation(kinds[0])
+            is_left_out = is_relation(kinds[0]) if self.finds_all else is_deployed(kinds[0])
+            is_wanted = kind.name in scope.selection.kinds or not is_left_out
             if kinds[0].securable in search.types and is_wanted:
                 holders += await self._holders(kind, listed, kinds)
         return [Lookup(kind, search, target, owner, schemas) for target, owner in holders]
@@ -145,7 +154,7 @@ class BindingImporter:
         scope, kind, holders = self.scope, kinds[0], []
         for each in await scope.listed(listed, kind.object_type):
             is_other_type = is_relation(kind) and all(one.adoption.check(Observation(each.row)) for one in kinds)
-            if is_system_object(kind, each) or is_other_type:
+            if is_system_object(kind, each) or scope.foreign.reason(kind, each) or is_other_type:
                 continue
             target = Target(kind.securable, each.parts, each.name.arguments)
             is_person = kind.securable == "USER" and scope.is_undeclared_person(each)
@@ -156,7 +165,8 @@ class BindingImporter:
                 if owner in scope.excluded_principals and owner != scope.role:
                     continue  # a marker of the registry
                 is_selected = scope.selection.has_owner(await self.details.owner(kind, target, each.row))
-                if is_selected and not await why_left_to_administrator(scope, owner):
+                is_ownerless = owner is None and scope.foreign.sees_all_owners and not each.parts[1:]
+                if is_selected and not is_ownerless and not await why_left_to_administrator(scope, owner):
                     holders.append((target, owner))
         return holders
 
@@ -170,7 +180,9 @@ class BindingImporter:
         if self.finds_all or identity.hash in scope.claimed.hashes:
             return False
         schemas, schema = await scope.schemas(), schema_of(holder.object_type, holder.parts)
-        if schema in schemas.foreign or (schema and schemas.is_unknown(schema) and not scope.is_preflight):
+        if schema in schemas.foreign or schema in schemas.provided:
+            return True
+        if schema and schemas.is_unknown(schema) and not scope.is_preflight:
             return True
         return not (is_declared or binding.name in scope.selection.kinds)
 

@@ -9,6 +9,7 @@ from freehold.claims.model import Claim
 from freehold.kube.errors import Forbidden
 from freehold.snowflake.provider.config import PROVIDER_CONFIG, RegistrySpec
 from freehold.snowflake.registry.declaration import Declaration, find_registry
+from freehold_cli.commands.importing.access.filters import Addition
 from freehold_cli.commands.importing.account.claimed import read_claimed
 from freehold_cli.commands.importing.account.preflight import Script, plan_script
 from freehold_cli.commands.importing.account.read import NothingSelected, read_account
@@ -25,7 +26,13 @@ from freehold_cli.library.account.selection import Selection
 
 
 async def import_account(
-    login: Login, selection: Selection, declared: Declared | None = None, *, needs_claims: bool = False
+    login: Login,
+    selection: Selection,
+    declared: Declared | None = None,
+    *,
+    addition: Addition | None = None,
+    for_repository: bool = False,
+    needs_claims: bool = False,
 ) -> tuple[ImportResult, Installation]:
     """Return the selected part of the account, and the state of the installation. Show progress meanwhile.
 
@@ -37,7 +44,7 @@ async def import_account(
         console.warning("no cluster was read, so what you have removed from the files is added again if it exists")
     expected = build_claims(declared or {}, login.reader.session.key, claims)
     async with open_scope(login, selection, [*claims, *expected]) as scope:
-        result = await read_account(scope)
+        result = await read_account(scope, addition, for_repository=for_repository)
     return result, Installation({each.spec.holder.resource_key for each in claims}, login.permissions)
 
 
@@ -71,7 +78,7 @@ async def open_scope(login: Login, selection: Selection, claims: Sequence[Claim]
         console.escape_unprintable(f"Reading account {reader.session.name} as role {reader.session.role}"), markup=False
     )
     with show_progress() as progress:
-        inventory = Inventory(reader, progress)
+        inventory = Inventory(reader, progress, omits_reserved=True)
         claimed = await read_claimed(reader, inventory, claims, await _find_registry(login), selection)
         try:
             yield ImportScope(

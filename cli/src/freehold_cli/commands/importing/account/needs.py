@@ -9,7 +9,6 @@ from freehold.snowflake.access.listed_grant import PUBLIC, Principal
 from freehold.snowflake.grants.grant import OWNERSHIP, Grant
 from freehold.snowflake.kinds.all_kinds import KINDS, kind_of
 from freehold.snowflake.model.kind import Kind
-from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.role_script import required_account_privileges
 from freehold.snowflake.sql.requirements import needs_warehouse
 from freehold.snowflake.sql.securables import SECURABLES, Scope, type_for_plural
@@ -82,13 +81,14 @@ async def find_needs(scope: ImportScope, details: Details) -> Needs:
         if kind.show.required_privilege and scope.selection.is_whole_account and scope.is_requested(kind):
             with scope.recording(f"{SECURABLES[kind.securable].plural.lower()} of other roles"):
                 await _add_unlisted(needs, scope, kind)
-        if kind.imports.provisioner:
-            await _add_provisioners(needs, scope, kind)
     account = AccountGrants(scope.roles.listings, scope.inventory, scope.progress)
     if any(map(scope.selection.has_kind, GRANT_KINDS)):
         needs.grantees.update(await account.grantees(scope.selection))
+        needs.grantees -= scope.foreign.principals.keys()
     if needs.grantees:
         needs.privileges[MANAGE_GRANTS] = "to read and manage the grants of roles and users"
+    elif scope.claimed.possible_provisioners:
+        needs.privileges[on_account("MONITOR USER")] = "to find the people of the identity provider"
     elif (await scope.schemas()).undecided:
         needs.privileges[on_account("MONITOR USER")] = "to find the schemas of loaders by their default roles"
     return needs
@@ -156,7 +156,7 @@ async def _add_unlisted(needs: Needs, scope: ImportScope, kind: Kind) -> None:
     if PUBLIC in creators:
         creators.update(Principal.role(each.parts) for each in await scope.inventory.objects(kind_of("ROLE")))
     for role in sorted(creators):
-        if not scope.selection.has_owner(role.parts[0]):
+        if not scope.selection.has_owner(role.parts[0]) or role in scope.foreign.principals:
             continue
         grants = (each.grant for each in await scope.roles.grants_to(role))
         owned = [each for each in grants if (each.privilege, each.type) == (OWNERSHIP, kind.securable)]
@@ -164,9 +164,3 @@ async def _add_unlisted(needs: Needs, scope: ImportScope, kind: Kind) -> None:
             needs.add_owner(role, f"{kind.object_type.lower()} {each.parts[-1]}")
         if owned and not await why_left_to_administrator(scope, role):
             needs.filtered[role] = f"{plural} of role {role.name}"
-
-
-async def _add_provisioners(needs: Needs, scope: ImportScope, kind: Kind) -> None:
-    for each in await scope.inventory.objects(kind):
-        if kind.adoption.check(Observation(each.row)) is None:
-            needs.privileges[Grant("USAGE", kind.securable, each.parts)] = "to find the users of the identity provider"

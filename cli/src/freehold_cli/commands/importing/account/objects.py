@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache
 
@@ -20,6 +21,7 @@ from freehold.snowflake.model.spec import SnowflakeSpec
 from freehold.snowflake.model.unknown_properties import find_not_shown, find_unknown
 from freehold_cli.commands.importing.account.credentials import with_credential_notes
 from freehold_cli.commands.importing.account.details import Details
+from freehold_cli.commands.importing.account.foreign import SYSTEM_OBJECT, TEAM_OBJECT, ObjectKey
 from freehold_cli.commands.importing.account.omissions import report_omitted
 from freehold_cli.commands.importing.account.owners import NoUsableRole, role_for_object, why_left_to_administrator
 from freehold_cli.commands.importing.account.scope import (
@@ -45,12 +47,13 @@ from freehold_cli.commands.importing.specs import managed_names
 from freehold_cli.library.account.gaps import Gap, is_withdrawn
 from freehold_cli.library.account.inventory import ListedObject, ListedType
 
-SYSTEM_OBJECT = "system object"
-_ON_REQUEST = "tables and views need --kind"
+_RELATION = "tables and views need --kind"
+_DEPLOYED = "code and pipelines need --kind"
 _REPORT_USER = "the user for reports needs --kind User"
 _PERSON = "people need --kind User"
 _FOREIGN = "a loader's or developer's schema needs --schema"
 _UNKNOWN_SCHEMA = "the owner of its schema depends on a gap"
+_OUTSIDE_HIERARCHY = "only its owner can read it; import again after the preflight"
 _NOT_USABLE = "not usable, so it cannot be adopted unchanged"
 _IDENTITY_FIELDS = ("databaseName", "schemaName")
 
@@ -85,6 +88,7 @@ class ObjectImporter:
         reserved: The hashes of the bindings that the imported objects declare in their own fields.
         separated: The policies of the imported tables and views. `BindingImporter` writes a resource for each.
         omitted: The names of the objects with a gap whose manifests could declare bindings.
+        ownerless: The selected objects that no role owns.
     """
 
     scope: ImportScope
@@ -92,6 +96,7 @@ class ObjectImporter:
     reserved: set[str] = field(default_factory=set)
     separated: list[tuple[Kind, FoundBinding]] = field(default_factory=list)
     omitted: set[tuple[str, ...]] = field(default_factory=set)
+    ownerless: set[ObjectKey] = field(default_factory=set)
     _schemas: Schemas = field(default_factory=Schemas)
 
     async def read(self) -> ImportResult:
@@ -138,9 +143,13 @@ class ObjectImporter:
             possible = [each for each in _possible_kinds(kinds, listed) if scope.is_requested(each)]
             if not possible or self._reason_to_skip(kinds, listed, scope.identity(first.object_class, listed.name)):
                 return []
+            if self._may_be_provided(first, listed):
+                # The script would ask for the role of SCIM.
+                return []
             with scope.recording(describe(first.object_type, listed.name)):
-                if scope.selection.has_owner(await details.owner(first, target, listed.row)):
-                    owner = await details.owning_role(first, target, listed.row)
+                owner = await details.owning_role(first, target, listed.row)
+                is_selected = scope.selection.has_owner(await details.owner(first, target, listed.row))
+                if is_selected and not await self._reason_from_owner(first, listed, owner):
                     return [(each, listed, owner) for each in possible]
             return []
 
@@ -176,9 +185,24 @@ class ObjectImporter:
         result = outcome.result
         if (result.gaps or result.failures) and await scope.inventory.has_vanished(first.object_type, listed.name):
             return _Outcome(identity)
+        if not result.resources and await self._is_beyond_administrator(first, listed, result):
+            outcome = _Outcome(identity, ImportResult(skipped=(Skipped(source, _OUTSIDE_HIERARCHY),)))
         if result.gaps and not result.resources and any(kind.reservations for kind in kinds):
             self.omitted.add(listed.parts)
         return outcome
+
+    async def _is_beyond_administrator(self, kind: Kind, listed: ListedObject, result: ImportResult) -> bool:
+        """Return True if ACCOUNTADMIN cannot read an object before the installation, because it lacks the owner role.
+
+        Many setup scripts grant their role only to a user. No login has more, and the preflight is still to come.
+        """
+        scope = self.scope
+        is_refused = result.gaps and all(gap.needs_privileges and not gap.needs_warehouse for gap in result.gaps)
+        if scope.transferable is not None and is_refused:
+            with suppress(SnowflakeError):
+                owner = await self.details.owning_role(kind, kind.target_for(listed.name), listed.row)
+                return owner is not None and not await scope.roles.inherits(scope.role, [owner])
+        return False
 
     async def _read_object(self, kinds: Sequence[Kind], listed: ListedObject) -> _Outcome:
         scope, first, errors = self.scope, kinds[0], list[SnowflakeError]()
@@ -192,37 +216,57 @@ class ObjectImporter:
         def hidden(reason: str) -> _Outcome:
             return _Outcome(identity, ImportResult(gaps=(Gap(source, reason),)))
 
-        if scope.selection.owners and not scope.selection.has_owner(
-            await self.details.owner(first, target, listed.row)
-        ):
+        if not await self._has_selected_owner(kinds, listed, identity):
             return _Outcome(identity)
         # Columns such as is_current describe this session, not the one that will adopt the object.
         observation = Observation({key: each for key, each in listed.row.items() if key not in SESSION_COLUMNS})
         if reason := self._reason_to_skip(kinds, listed, identity):
-            return skip(reason, is_recognized=any(each.adoption.check(observation) is None for each in kinds))
+            return skip(reason, is_recognized=bool(_possible_kinds(kinds, listed)))
+        if not (possible := _possible_kinds(kinds, listed)):
+            return skip(_describe_other_type(kinds, observation), is_recognized=False)
         owner = await self.details.owning_role(first, target, listed.row)
-        if reason := await why_left_to_administrator(scope, owner):
+        left = await why_left_to_administrator(scope, owner, (possible[0].securable, listed.parts))
+        if reason := left or await self._reason_from_owner(first, listed, owner):
             return skip(reason)
-        if reason := first.unreadable_reason(listed.row):
+        provided = "an identity provider may manage it" if self._may_be_provided(first, listed) else ""
+        if reason := first.unreadable_reason(listed.row) or provided:
             return hidden(reason)
-        if first.object_type in ("USER", "ROLE") and scope.claimed.may_be_provisioner(listed.owner):
-            return hidden("an identity provider may manage it")
-        observation, accepted = await self._select_kinds(kinds, target, observation, errors)
+        observation, accepted = await self._select_kinds(possible, target, observation, errors)
         if errors and len(accepted) != 1:
             raise errors[0]
         if len(accepted) > 1:
             return hidden("only its owner can read its definition")
         if not accepted:
-            denial = (
-                first.adoption.check(observation)
-                if len(kinds) == 1
-                else f"no kind manages this type of {first.object_type.lower()}"
-            )
-            return skip(str(denial), is_recognized=False)
+            return skip(_describe_other_type(kinds, observation), is_recognized=False)
         if not scope.is_requested(kind := accepted[0]):
             return _Outcome(identity)
         observation = await self.details.add_all(kind, target, observation, errors)
         return _Outcome(identity, await self._convert(kind, listed.name, observation, owner, errors))
+
+    async def _has_selected_owner(self, kinds: Sequence[Kind], listed: ListedObject, identity: Identity) -> bool:
+        """Return True unless --owner leaves out an object. One that is skipped anyway costs no statement."""
+        selection, first = self.scope.selection, kinds[0]
+        if not selection.owners:
+            return True
+        if "owner" not in listed.row and self._reason_to_skip(kinds, listed, identity):
+            return False
+        return selection.has_owner(await self.details.owner(first, first.target_for(listed.name), listed.row))
+
+    def _may_be_provided(self, kind: Kind, listed: ListedObject) -> bool:
+        """Return True for a user or role whose owner may be the role of an identity provider."""
+        return kind.object_type in ("USER", "ROLE") and self.scope.may_be_provisioner(listed.owner)
+
+    async def _reason_from_owner(self, kind: Kind, listed: ListedObject, owner: Principal | None) -> str:
+        """Return the reason to skip an object by an owner that its row lacks, as that of an integration does, or ""."""
+        foreign = self.scope.foreign
+        if owner:
+            return TEAM_OBJECT if owner.name in foreign.team_roles else ""
+        if "owner" in listed.row or kind.system_role or listed.parts[1:] or not foreign.sees_all_owners:
+            return ""
+        if await self.scope.inventory.has_vanished(kind.object_type, listed.name):
+            return ""
+        self.ownerless.add((kind.securable, listed.parts))
+        return SYSTEM_OBJECT
 
     async def _select_kinds(
         self, kinds: Sequence[Kind], target: Target, observation: Observation, errors: list[SnowflakeError]
@@ -249,7 +293,7 @@ class ObjectImporter:
         if type_ == "USER" and scope.is_undeclared_person(listed):
             return _PERSON
         if not any(map(scope.is_requested, kinds)):
-            return _ON_REQUEST
+            return _RELATION if is_relation(kinds[0]) else _DEPLOYED
         schema = schema_of(kinds[0].object_type, listed.parts)
         if schema in self._schemas.foreign:
             return _FOREIGN
@@ -263,6 +307,10 @@ class ObjectImporter:
             return SYSTEM_OBJECT
         if str(listed.row.get("owner_role_type")).startswith("APPLICATION"):
             return "owned by an application"
+        if reason := scope.foreign.reason(kinds[0], listed):
+            return reason
+        if schema_of(kinds[0].object_type, listed.parts) in self._schemas.provided:
+            return TEAM_OBJECT if scope.foreign.reasons.get(("DATABASE", listed.parts[:1])) else SYSTEM_OBJECT
         if (type_, *listed.parts) in (("ROLE", scope.own_role), ("USER", scope.own_user)):
             return LOGIN_REASON
         if type_ in ("USER", "ROLE") and listed.owner in scope.provisioners:
@@ -380,8 +428,17 @@ def _possible_kinds(kinds: Sequence[Kind], listed: ListedObject) -> list[Kind]:
     return [
         each
         for each in kinds
-        if each.adoption.queries or each.unreadable_reason(listed.row) or each.adoption.check(observation) is None
+        if each.imports.listed_as in ("", listed.row.get("type"))
+        and (each.adoption.queries or each.unreadable_reason(listed.row) or each.adoption.check(observation) is None)
     ]
+
+
+def _describe_other_type(kinds: Sequence[Kind], observation: Observation) -> str:
+    """Return the reason to skip an object that none of the kinds of its SHOW accepts."""
+    first = kinds[0]
+    is_readable = observation.details or not first.adoption.queries
+    denial = first.adoption.check(observation) if len(kinds) == 1 and is_readable else None
+    return denial or f"no kind manages this type of {first.object_type.lower()}"
 
 
 def _is_in_account(kind: Kind, listed: ListedObject, account: str) -> bool:

@@ -7,12 +7,14 @@ from collections.abc import Iterator, Sequence
 import orjson
 
 from freehold.base import sql
+from freehold.snowflake.access.listed_grant import ACCOUNTADMIN
 from freehold.snowflake.client.errors import SnowflakeError
 from freehold.snowflake.kinds.all_kinds import KINDS, kind_of
 from freehold.snowflake.kinds.security.account_parameter import ACCOUNT_PARAMETER
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.observation import Observation
 from freehold.snowflake.sql.securables import SECURABLES
+from freehold_cli.commands.importing.account.owners import why_left_to_administrator
 from freehold_cli.commands.importing.account.scope import ImportScope
 from freehold_cli.commands.importing.result import ImportedResource, ImportResult, PropertyNote, Skipped
 from freehold_cli.library.account.gaps import Gap
@@ -21,13 +23,15 @@ from freehold_cli.library.account.gaps import Gap
 async def report_bundles(scope: ImportScope) -> ImportResult:
     """Return a failure for each behavior change bundle that is not in its default state.
 
-    Bundles are read only if the account parameters are selected.
+    Bundles are read only if the account parameters are imported.
     Source: SYSTEM$SHOW_ACTIVE_BEHAVIOR_CHANGE_BUNDLES in the Snowflake SQL reference.
     """
     selection = scope.selection
     if not selection.is_whole_account or selection.owners or not selection.has_kind(ACCOUNT_PARAMETER.name):
         return ImportResult()
     try:
+        if await why_left_to_administrator(scope, ACCOUNTADMIN):
+            return ImportResult()
         (row,) = await scope.reader.query(sql.sql("SELECT SYSTEM$SHOW_ACTIVE_BEHAVIOR_CHANGE_BUNDLES() AS BUNDLES"))
     except SnowflakeError as error:
         return ImportResult(gaps=(Gap.of("behavior change bundles", error),))

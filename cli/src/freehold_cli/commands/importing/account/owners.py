@@ -18,6 +18,7 @@ from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from freehold.snowflake.sql.requirements import needs_warehouse
 from freehold.snowflake.sql.securables import SECURABLES
 from freehold.snowflake.tenancy.request import code_field
+from freehold_cli.commands.importing.account.foreign import ObjectKey
 from freehold_cli.commands.importing.account.roles import container_usage, on_account
 from freehold_cli.commands.importing.account.scope import ImportScope
 from freehold_cli.commands.importing.result import PREFLIGHT_ADVICE
@@ -46,12 +47,16 @@ async def is_administrator(scope: ImportScope, role: Principal) -> bool:
     return role.type == "ROLE" and await scope.roles.inherits(role, _NEVER_GRANTED)
 
 
-async def why_left_to_administrator(scope: ImportScope, owner: Principal | None) -> str:
+async def why_left_to_administrator(scope: ImportScope, owner: Principal | None, owned: ObjectKey | None = None) -> str:
     """Return the reason to skip the objects of an administrator role that Freehold lacks, or an empty string.
 
-    Every account has some, such as its first user. They are not skipped if --owner names the role.
+    Every account has some, such as its first user. They are not skipped if --owner names the role. `owned` is
+    one of those objects.
     """
-    if owner is None or owner.parts[0] in scope.selection.owners or await _can_use(scope, owner):
+    if owner is None or owner.parts[0] in scope.selection.owners:
+        return ""
+    is_managed = await _can_use(scope, owner) if scope.transferable is None else owned in scope.transferable
+    if is_managed:
         return ""
     return f"only {owner.name} can manage it" if await is_administrator(scope, owner) else ""
 

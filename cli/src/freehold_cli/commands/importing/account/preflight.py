@@ -7,13 +7,13 @@ The objects of ACCOUNTADMIN need another owner. That is a decision of its own, s
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import AsyncIterator, Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
 from freehold.base import sql
 from freehold.base.identifiers import qualified_as_needed
 from freehold.base.text import format_names
-from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, Principal
+from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, PUBLIC, ListedGrant, Principal
 from freehold.snowflake.client.client import FULL_VISIBILITY_PRIVILEGES
 from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.grants.on_account import ACCOUNT_GRANTORS
@@ -21,6 +21,8 @@ from freehold.snowflake.kinds.all_kinds import kind_of
 from freehold.snowflake.role_script import ScriptGrant, grant_options
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
 from freehold.snowflake.tenancy.allowlists import ADMINISTRATOR_ROLES
+from freehold_cli.commands.importing.access.filters import is_public_privilege
+from freehold_cli.commands.importing.access.resources import why_not_importable
 from freehold_cli.commands.importing.account.details import Details
 from freehold_cli.commands.importing.account.needs import MANAGE_GRANTS, Needs, find_needs
 from freehold_cli.commands.importing.account.owners import (
@@ -28,7 +30,7 @@ from freehold_cli.commands.importing.account.owners import (
     is_administrator,
     why_left_to_administrator,
 )
-from freehold_cli.commands.importing.account.read import check_selection
+from freehold_cli.commands.importing.account.read import check_selection, find_needless_gaps
 from freehold_cli.commands.importing.account.roles import container_usage, on_account
 from freehold_cli.commands.importing.account.scope import ImportScope
 from freehold_cli.commands.importing.account.transfers import Transfer, find_hidden_users, plan_transfers
@@ -108,7 +110,7 @@ async def plan_script(scope: ImportScope, *, transfers: bool = False) -> Script:
 
     With `transfers`, return the second script if there is one.
     """
-    scope = replace(scope, is_preflight=True)
+    scope = await replace(scope, is_preflight=True).without_foreign()
     script = await _plan_both(scope)
     if transfers and script.with_transfers:
         script = script.with_transfers
@@ -130,7 +132,9 @@ async def plan_script(scope: ImportScope, *, transfers: bool = False) -> Script:
         script.problems.append(
             f"the grants of {format_names(unread)} cannot all be read; check what each role in the script inherits"
         )
-    failed = (gap for gap in (*scope.inventory.gaps, *sorted(scope.gaps)) if not gap.needs_privileges)
+    needless = find_needless_gaps(scope)
+    gaps = (gap for gap in (*scope.inventory.gaps, *sorted(scope.gaps)) if gap not in needless)
+    failed = (gap for gap in gaps if not gap.needs_privileges)
     script.problems += (f"could not read {gap}" for gap in merge_by_cause(failed))
     return script
 
@@ -150,14 +154,25 @@ async def _plan_both(scope: ImportScope) -> Script:
     script = await _plan_grants(scope, needs)
     if transfers := await plan_transfers(scope, needs.candidates):
         script.with_transfers = await _plan_with_transfers(scope, details, transfers)
+    notes = [note async for note in _describe_hidden_users(scope, needs)]
+    for variant in filter(None, (script, script.with_transfers)):
+        variant.notes += notes
+    return script
+
+
+async def _describe_hidden_users(scope: ImportScope, needs: Needs) -> AsyncIterator[str]:
+    """Yield a note for each decision that needs the types of users, which the role sees only after the script."""
     if users := await find_hidden_users(scope, needs.candidates):
-        note = (
+        yield (
             f"The role cannot see yet if these are service users: {format_names(users)}. To transfer those too, run "
             "this script, and then that of `--preflight --transfers` again."
         )
-        for variant in filter(None, (script, script.with_transfers)):
-            variant.notes.append(note)
-    return script
+    principals = [*await scope.inventory.objects(kind_of("ROLE")), *await scope.inventory.objects(kind_of("USER"))]
+    if owners := sorted({found.owner for found in principals if found.owner and scope.may_be_provisioner(found.owner)}):
+        yield (
+            f"The role cannot see yet if SCIM acts through these roles: {format_names(owners)}. Run this script, and "
+            "repeat the preflight."
+        )
 
 
 async def _plan_with_transfers(scope: ImportScope, details: Details, transfers: Collection[Transfer]) -> Script:
@@ -207,16 +222,19 @@ async def _add_grant_options(scope: ImportScope, script: Script, needs: Needs) -
         return
     listed = await scope.roles.account_grants()
     grantees = needs.grantees - {ACCOUNTADMIN, scope.report_role}
-    imported = {
-        each.grant.privilege
-        for each in listed
-        if each.grantee in grantees and not why_left_alone(each, scope.excluded_principals, ())
-    }
+    imported = {each.grant.privilege for each in listed if each.grantee in grantees and _is_imported(scope, each)}
     for privilege in sorted(imported):
         holders = [each.grantee for each in listed if each.grant_option and each.grant.privilege == privilege]
         if not (holders and any([await scope.roles.inherits(role, holders) for role in (script.role, *script.owners)])):
             (grant,) = grant_options([privilege], script.role.parts[0])
             script.add(grant.statement, "to grant and revoke it for other roles")
+
+
+def _is_imported(scope: ImportScope, listed: ListedGrant) -> bool:
+    """Return True if the import declares a privilege of a selected role on the account."""
+    if is_public_privilege(listed):
+        return PUBLIC.name in scope.selection.roles and not why_not_importable(listed)
+    return not why_left_alone(listed, scope.excluded_principals, ())
 
 
 async def _add_owners(scope: ImportScope, script: Script, needs: Needs) -> None:

@@ -2,22 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from freehold.base.identifiers import display_name
+from freehold.base.identity import Name
 from freehold.base.text import format_names
+from freehold.snowflake.access.listed_grant import Principal, parse_disabled
+from freehold.snowflake.grants.entries import Parts
 from freehold.snowflake.kinds.all_kinds import KINDS, kind_of
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold.snowflake.sql.securables import SCHEMA_LISTINGS, SECURABLES, Scope
+from freehold_cli.commands.importing.access.filters import Addition, GrantFilter
 from freehold_cli.commands.importing.access.read import read_access
 from freehold_cli.commands.importing.account.bindings import BindingImporter
+from freehold_cli.commands.importing.account.claimed import is_person
 from freehold_cli.commands.importing.account.details import Details
 from freehold_cli.commands.importing.account.facts import read_facts
+from freehold_cli.commands.importing.account.foreign import ObjectKey
 from freehold_cli.commands.importing.account.needs import describe_filtered, find_needs
-from freehold_cli.commands.importing.account.objects import ObjectImporter
+from freehold_cli.commands.importing.account.objects import ObjectImporter, kinds_by_listing
 from freehold_cli.commands.importing.account.omissions import report_bundles, report_unread_bindings
-from freehold_cli.commands.importing.account.scope import REPORT_ROLE_REASON, ImportScope, is_person, is_relation
-from freehold_cli.commands.importing.account.transfers import report_left_to_accountadmin
+from freehold_cli.commands.importing.account.scope import REPORT_ROLE_REASON, ImportScope, is_deployed, is_relation
+from freehold_cli.commands.importing.account.transfers import limit_to_transferable, report_left_to_accountadmin
 from freehold_cli.commands.importing.result import ImportedResource, ImportResult
 from freehold_cli.library.account.gaps import Gap, merge_by_cause
 from freehold_cli.library.account.inventory import ListedObject, ListedType
@@ -29,14 +36,21 @@ class NothingSelected(LookupError):
     """A database, schema or role in the selection matches no object. The message names the option."""
 
 
-async def read_account(scope: ImportScope) -> ImportResult:
+async def read_account(
+    scope: ImportScope, addition: Addition | None = None, *, for_repository: bool = False
+) -> ImportResult:
     """Return resources for everything that is selected. Only queries are sent.
+
+    `addition` describes the repository that the resources are added to, if there is one. `for_repository` leaves out
+    the objects that only an administrator will ever manage, so that the take-over needs no such role.
 
     Raises:
         NothingSelected: A name in the selection is misspelled, or its object is not visible.
         LoginFailed: The login is lost.
     """
+    scope = await scope.without_foreign()
     await check_selection(scope)
+    scope = await limit_to_transferable(scope) if for_repository else scope
     reader, details = scope.reader, Details(scope)
     objects = ObjectImporter(scope, details)
     imported = await objects.read()
@@ -58,8 +72,9 @@ async def read_account(scope: ImportScope) -> ImportResult:
             scope.claimed.claims,
             excluded,
             provisioners=scope.provisioners,
-            may_be_provisioner=scope.claimed.may_be_provisioner,
+            may_be_provisioner=scope.may_be_provisioner,
             skips_user=lambda user: not scope.selection.kinds and is_person(user),
+            grant_filter=await _build_filter(scope, relations, objects.ownerless, addition),
         ),
     ]
     types = tuple(each for each, _ in await objects_without_kind(scope))
@@ -68,8 +83,38 @@ async def read_account(scope: ImportScope) -> ImportResult:
     resources = tuple(resource for resource in result.resources if not _is_dropped(scope, resource))
     result = replace(result, resources=resources, types_without_kind=types)
     facts = await read_facts(scope, result)
-    gaps = (*await describe_filtered(scope, needs), *await _describe_undecided(scope), *await describe_gaps(scope))
+    # A gap in the listing of tables can also be the cause of one in the access.
+    needless = find_needless_gaps(scope) if not result.gaps else set()
+    listed = (gap for gap in await describe_gaps(scope) if gap not in needless)
+    gaps = (*await describe_filtered(scope, needs), *await _describe_undecided(scope), *listed)
     return replace(result, gaps=tuple(merge_by_cause((*result.gaps, *gaps))), facts=facts)
+
+
+async def _build_filter(
+    scope: ImportScope, relations: Collection[Parts], ownerless: Collection[ObjectKey], addition: Addition | None
+) -> GrantFilter:
+    """Return the filter for the grants. `relations` and `ownerless` are the results of `ObjectImporter`."""
+    users = await scope.inventory.objects(kind_of("USER"))
+    disabled = parse_disabled(user.row for user in users)
+    has_all_users = not scope.inventory.has_gap(kind_of("USER"))
+    return GrantFilter(
+        own=(Principal.role((scope.own_role,)), Principal("USER", (scope.own_user,))),
+        foreign={*ownerless, *scope.foreign.reasons},
+        is_declared=lambda name: name in relations or scope.identity("TABLE", Name(name)).hash in scope.claimed.hashes,
+        addition=addition,
+        disabled=lambda user: user in disabled or not has_all_users,
+    )
+
+
+def find_needless_gaps(scope: ImportScope) -> set[Gap]:
+    """Return the gaps of the listings that only count the skipped objects for the summary, such as that of agents.
+
+    The listing of views is needed, because it finds the markers of a registry.
+    """
+    unrequested = (listed for listed, kinds in kinds_by_listing().items() if not any(map(scope.is_requested, kinds)))
+    keywords = {listed.keywords for listed in unrequested if all(map(is_deployed, kinds_by_listing()[listed]))}
+    keywords.discard(ListedType.of(kind_of("VIEW")).keywords)
+    return {gap for (listed, _), gap in scope.inventory.failures.items() if listed in keywords}
 
 
 async def _describe_undecided(scope: ImportScope) -> list[Gap]:
@@ -145,5 +190,5 @@ async def objects_without_kind(scope: ImportScope) -> tuple[tuple[str, ListedObj
         (keyword, each)
         for (keyword, _), listed in zip(types, listings, strict=True)
         for each in listed
-        if scope.selection.has_owner(each.owner)
+        if scope.selection.has_owner(each.owner) and not is_reserved_name(each.parts)
     )

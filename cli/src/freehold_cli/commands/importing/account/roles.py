@@ -44,14 +44,15 @@ class RoleGrants:
     """Sends each listing once. A grant that is hidden from the role counts as missing.
 
     So does one whose listing fails, unless `is_strict`. The error is then raised instead of the answer False, which
-    would give a resource another useRole.
+    would give a resource another useRole. The `unread` roles are Snowflake's own, and count as having no grants.
 
     Attributes:
         listings: Has the listings that could not be read.
         grants_to: Returns the roles of a grantee, and its privileges on the account and on account-level objects.
     """
 
-    def __init__(self, reader: AccountReader, *, is_strict: bool) -> None:
+    def __init__(self, reader: AccountReader, *, is_strict: bool, unread: Collection[Principal] = ()) -> None:
+        self._unread = unread
         self._is_strict = is_strict
         self.listings = GrantReader(reader.query, reader.session.role)
         self.grants_to = _once(self._read_grants_to)
@@ -98,7 +99,7 @@ class RoleGrants:
         return frozenset(each.grantee for each in grants)
 
     async def _read_grants_to(self, grantee: Principal) -> Collection[ListedGrant]:
-        grants = await self.listings.grants_to(grantee, futures=False)
+        grants = () if grantee in self._unread else await self.listings.grants_to(grantee, futures=False)
         return [
             each for each in grants if each.granted_role or len(each.grant.parts) <= 1 or each.grant.type == "SHARE"
         ]

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 
 from freehold.base import sql
@@ -20,8 +20,11 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.unknown_properties import HarmlessValues
 from freehold.snowflake.planner.protection import separate_kinds
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold.snowflake.sql.securables import Scope
-from freehold_cli.commands.importing.account.claimed import Claimed
+from freehold.snowflake.tenancy.request import runs_code
+from freehold_cli.commands.importing.account.claimed import Claimed, is_hidden, is_person
+from freehold_cli.commands.importing.account.foreign import SYSTEM_OBJECT, Foreign, ObjectKey, read_foreign
 from freehold_cli.commands.importing.account.roles import RoleGrants
 from freehold_cli.commands.importing.schema_owners import Schemas, divide_by_owner, find_service_roles
 from freehold_cli.library.account.gaps import Gap, is_refusal, raise_if_login_lost
@@ -55,6 +58,8 @@ class ImportScope:
         warehouse: The warehouse in its spec. If the spec is not known, that of the login.
         is_preflight: A grant that cannot be read counts as missing, so that the script makes it.
         gaps: Those that `recording` has collected.
+        foreign: It is empty until `without_foreign` has read it.
+        transferable: If it is set, only these objects of administrators are imported, whatever the login can use.
     """
 
     reader: AccountReader
@@ -68,6 +73,14 @@ class ImportScope:
     warehouse: str | None = None
     is_preflight: bool = False
     gaps: set[Gap] = field(default_factory=set)
+    foreign: Foreign = field(default_factory=Foreign)
+    transferable: Collection[ObjectKey] | None = None
+
+    async def without_foreign(self) -> ImportScope:
+        """Return the scope without the objects of Snowflake and of teams. No statement of an import names those."""
+        foreign = await read_foreign(self.inventory, self.own_role, self.selection.roles)
+        excluded = (*self.selection.excluded_databases, *foreign.databases)
+        return replace(self, selection=replace(self.selection, excluded_databases=excluded), foreign=foreign)
 
     @contextmanager
     def recording(self, subject: str) -> Iterator[None]:
@@ -119,20 +132,24 @@ class ImportScope:
     async def _read_schemas(self) -> Schemas:
         inventory, kind = self.inventory, kind_of("SCHEMA")
         listed = await self.listed(ListedType.of(kind), "SCHEMA")
+        provided = {schema.parts for schema in listed if self.foreign.reason(kind, schema)}
+        listed = [schema for schema in listed if schema.parts not in provided]
         own, foreign, remaining = divide_by_owner(listed, await inventory.databases(), self.selection, self.own_role)
         users = await inventory.objects(USER) if remaining else ()
         service_roles = find_service_roles(users)
         foreign.update(schema.parts for schema in remaining if schema.owner in service_roles)
         others = {schema.parts for schema in remaining} - foreign
-        has_all_users = not (inventory.has_gap(USER) or any(USER.unreadable_reason(user.row) for user in users))
+        has_all_users = not (inventory.has_gap(USER) or any(is_hidden(USER, user) for user in users))
         undecided = set() if has_all_users else others
         own |= others - undecided
-        return Schemas(frozenset(own), frozenset(foreign), frozenset(undecided), not inventory.has_gap(kind))
+        is_complete = not inventory.has_gap(kind)
+        return Schemas(frozenset(own), frozenset(foreign), frozenset(undecided), is_complete, frozenset(provided))
 
     @cached_property
     def roles(self) -> RoleGrants:
         """The grants that decide which role can read and manage an object."""
-        return RoleGrants(self.reader, is_strict=not self.is_preflight)
+        provided = {principal for principal, reason in self.foreign.principals.items() if reason == SYSTEM_OBJECT}
+        return RoleGrants(self.reader, is_strict=not self.is_preflight, unread=provided)
 
     async def find_warehouse(self) -> str | None:
         """Return the exact name of the warehouse of Freehold's sessions, or None. It need not exist."""
@@ -157,12 +174,13 @@ class ImportScope:
 
     @property
     def excluded_principals(self) -> dict[Principal, str]:
-        """Freehold's own roles and user, each with the reason to leave its access alone."""
+        """The roles and users of Freehold, Snowflake and teams, each with the reason to leave its access alone."""
         login = (
             ("ROLE", None if self.own_role in SYSTEM_ROLES else self.own_role),
             ("USER", self.own_user),
         )
         return {
+            **self.foreign.principals,
             **{Principal(type_, (name,)): LOGIN_REASON for type_, name in login if name},
             **{Principal.role((each,)): "part of the registry" for each in self.claimed.registry_roles},
         }
@@ -179,17 +197,21 @@ class ImportScope:
     @property
     def provisioners(self) -> frozenset[str]:
         """The roles whose users and roles are left to an identity provider. A role that --owner names is not one."""
-        return self.claimed.provisioners.difference(self.selection.owners)
+        return self.claimed.provisioners.difference(self.selection.owners, [self.own_role])
+
+    def may_be_provisioner(self, role: str | None) -> bool:
+        """Return True for a role that is not known to be one of the `provisioners`, but may be."""
+        return role not in (*self.selection.owners, self.own_role) and self.claimed.may_be_provisioner(role)
 
     def is_requested(self, kind: Kind) -> bool:
-        """Return True if resources of the kind are written. dbt and loaders own most tables and views.
+        """Return True if resources of the kind are written.
 
         The policies of a table are separate resources, so `--kind Table` includes their kinds.
         """
         relations = (KINDS[name] for name in self.selection.kinds if is_relation(KINDS[name]))
         if any(kind is separate for relation in relations for separate in separate_kinds(relation)):
             return True
-        return self.selection.has_kind(kind.name, by_default=not (kind.imports.on_request or is_relation(kind)))
+        return self.selection.has_kind(kind.name, by_default=not is_deployed(kind))
 
     def identity(self, object_class: str, name: Name | Binding) -> Identity:
         """Return the identity of an object or binding in this account."""
@@ -235,13 +257,16 @@ def is_relation(kind: Kind) -> bool:
     return kind.object_class == "TABLE"
 
 
-def is_person(user: ListedObject) -> bool:
-    """Return True if the row of a user shows that it is a person. A user without a type is one."""
-    return user.row.get("type") in (None, "", "null", "PERSON") and not USER.unreadable_reason(user.row)
+def is_deployed(kind: Kind) -> bool:
+    """Return True for a kind whose objects dbt, loaders and app teams deploy. Freehold would undo each release."""
+    is_code = not kind.has_bindings and runs_code(kind) and not kind.securable.endswith("POLICY")
+    return kind.imports.on_request or is_relation(kind) or is_code
 
 
 def is_system_object(kind: Kind, listed: ListedObject) -> bool:
     """Return True for an object that Snowflake itself creates, such as the personal database of a user."""
+    if is_reserved_name(listed.parts):
+        return True
     if kind.object_type == "DATABASE":
         return is_system_database(listed.parts[0]) or listed.row.get("kind") == "PERSONAL DATABASE"
     return kind.imports.is_system(listed.row)

@@ -7,7 +7,7 @@ Many accounts were built entirely as ACCOUNTADMIN, a role that Freehold never as
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from freehold.base import sql
 from freehold.snowflake.access.listed_grant import ACCOUNTADMIN, Principal
@@ -16,7 +16,8 @@ from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.sql.privileges import PRIVILEGED_ROLES
 from freehold.snowflake.sql.securables import SECURABLES, Scope
 from freehold.snowflake.tenancy.request import runs_code
-from freehold_cli.commands.importing.account.objects import Candidate
+from freehold_cli.commands.importing.account.details import Details
+from freehold_cli.commands.importing.account.objects import Candidate, ObjectImporter
 from freehold_cli.commands.importing.account.owners import why_left_to_administrator
 from freehold_cli.commands.importing.account.roles import on_account
 from freehold_cli.commands.importing.account.scope import ImportScope, is_relation
@@ -62,6 +63,17 @@ async def plan_transfers(scope: ImportScope, candidates: Sequence[Candidate]) ->
     return sorted(transfers, key=lambda transfer: (len(transfer.parts), transfer.type, transfer.parts))
 
 
+async def limit_to_transferable(scope: ImportScope) -> ImportScope:
+    """Return the scope of an import that ACCOUNTADMIN runs for a Freehold that is not installed yet.
+
+    Freehold will lack that role. So it could never manage the SCIM integration, for example, which no script transfers.
+    """
+    if scope.provider_role or scope.role != ACCOUNTADMIN or scope.selection.kinds:
+        return scope
+    transfers = await plan_transfers(scope, await ObjectImporter(scope, Details(scope)).candidates())
+    return replace(scope, transferable={(transfer.type, transfer.parts) for transfer in transfers})
+
+
 async def find_hidden_users(scope: ImportScope, candidates: Sequence[Candidate]) -> list[str]:
     """Return the users of ACCOUNTADMIN that may be transferred once the role can see that they are service users.
 
@@ -83,6 +95,8 @@ async def report_left_to_accountadmin(scope: ImportScope, candidates: Sequence[C
 
     Every account has a few such objects, so those alone are no failure.
     """
+    if scope.transferable is not None:
+        return ImportResult()
     owners = {
         (kind.securable, listed.parts): owner for kind, listed, owner in candidates if _may_move(scope, kind, listed)
     }

@@ -11,6 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from freehold import input_files
+from freehold.base.identity import Name
+from freehold.snowflake.access.listed_grant import Principal
 from freehold_cli.commands.importing.declared import Declared, Resolver
 from freehold_cli.commands.importing.manifests import COMPONENT
 from freehold_cli.commands.importing.output import reporting_errors
@@ -96,6 +98,16 @@ class Checkout:
         own = (manifest for manifest in manifests if manifest["spec"].get("providerRef") in providers)
         return self.resolver(manifests).find_declared(own)
 
+    @property
+    def revoking_roles(self) -> set[Principal]:
+        """The roles that revoke an undeclared member. None does before the take-over."""
+        if self.component and self.component.stops_revoke:
+            return set()
+        manifests = {key_of(manifest): manifest for manifest in (*self.stored, *self.rendered)}
+        revoking = {key for key, manifest in manifests.items() if _revokes_members(manifest)}
+        names = (name for (_, name), key in self.declared.items() if (key.kind, key.name) in revoking)
+        return {Principal.role(name.parts) for name in names if isinstance(name, Name)}
+
     def resolver(self, manifests: Iterable[Manifest]) -> Resolver:
         """Return the resolver for the manifests of the folder and some others, which take precedence."""
         return Resolver((*self.stored, *manifests), self.settings.get("namespace") or "")
@@ -127,6 +139,13 @@ class Checkout:
 
     def _read_key(self, path: str) -> str:
         return "\n".join(input_files.read_text(self.root / path, input_files.CREDENTIAL).splitlines())
+
+
+def _revokes_members(manifest: Manifest) -> bool:
+    match manifest["spec"]:
+        case {"undeclared": {"members": "Revoke"}}:
+            return True
+    return False
 
 
 def read_text(file: Path) -> str:

@@ -120,7 +120,9 @@ class Changes:
         for path in self.files:
             if (self._root / path).is_symlink():
                 raise FolderError(f"{self._root / path} is a link, and would be replaced; put the file in its place")
-        contents = {path.as_posix(): text.encode() for path, text in self.files.items()}
+        # If the process is killed, the platform file must not lack its keys or its component. `render` does the rest.
+        paths = sorted(self.files, key=lambda path: (path == DEFAULT_OUTPUT, path == DEFAULT_SOURCE))
+        contents = {path.as_posix(): self.files[path].encode() for path in paths}
         replace_files(self._root, contents, sorted(path.as_posix() for path in self.removed - self.files.keys()))
         if ".gitignore" in self.kept:
             console.warning(f".gitignore exists and was not changed; make sure that it has {', '.join(IGNORED)}")

@@ -17,7 +17,13 @@ from freehold_cli.commands.importing.manifests import (
     format_requirements,
 )
 from freehold_cli.commands.importing.options import ManifestOptions, SelectionOptions
-from freehold_cli.commands.importing.output import Installation, check_names, exit_on_failures, reporting_errors
+from freehold_cli.commands.importing.output import (
+    Installation,
+    check_names,
+    exit_after_outage,
+    exit_on_failures,
+    reporting_errors,
+)
 from freehold_cli.commands.importing.repository import summary
 from freehold_cli.commands.importing.repository.checkout import MANIFESTS, Checkout, open_checkout
 from freehold_cli.commands.importing.repository.files import Changes
@@ -58,6 +64,7 @@ class RepositoryOutput:
     def finish(self, result: ImportResult, installation: Installation | None = None) -> None:
         """Write the files and print the summary. Exits with 1 if the import is incomplete."""
         installation = installation or Installation()
+        exit_after_outage(result)
         # Reading an account takes minutes, in which someone may have edited the files.
         checkout = self.checkout = open_checkout() if self.selected else self.checkout
         namespace = checkout.settings.get("namespace")
@@ -102,7 +109,8 @@ class RepositoryOutput:
         taken = checkout.keys | _find_applied(installation, namespace)
         listed = list(self._find_listed(result.resources))
         left_out = set(map(id, listed))
-        result = replace(result, resources=tuple(found for found in result.resources if id(found) not in left_out))
+        resources = (found for found in result.resources if id(found) not in left_out)
+        result = replace(result, resources=tuple(map(_kept_on_removal, resources) if self.selected else resources))
         # The reader of an account has skipped what is declared.
         declared = () if self.selected else checkout.declared
         options = RenderOptions(checkout.settings.get("namespace"))
@@ -166,6 +174,16 @@ class RepositoryOutput:
         return self.checkout.convert([document.manifest for document in built.documents], facts, settings)
 
 
+def _kept_on_removal(resource: ImportedResource) -> ImportedResource:
+    """Return an added role or warehouse with Orphan, or reverting the commit of an import would drop a vendor's role.
+
+    Its declared grants are still revoked. A user or an integration keeps its default, because it gives access itself.
+    """
+    if KINDS[resource.kind].object_class not in ("ROLE", "DATABASE ROLE", "WAREHOUSE"):
+        return resource
+    return replace(resource, spec={**resource.spec, "deletionPolicy": "Orphan"})
+
+
 def _find_applied(installation: Installation, namespace: str | None) -> set[Key]:
     return {(key.kind, key.name) for key in installation.applied if namespace in (None, key.namespace)}
 
@@ -173,8 +191,7 @@ def _find_applied(installation: Installation, namespace: str | None) -> set[Key]
 def _find_revoking_roles(read: ImportResult, valid: ImportResult) -> frozenset[str]:
     """Return the roles that may revoke undeclared members.
 
-    An invalid grant resource may have had members of any role. A role that owns an imported object must be granted to
-    Freehold's role, which the preflight may do only after the import, and which no resource declares.
+    An invalid grant resource may have had members of any role.
     """
 
     def count_grants(result: ImportResult) -> int:
@@ -182,7 +199,7 @@ def _find_revoking_roles(read: ImportResult, valid: ImportResult) -> frozenset[s
 
     if count_grants(valid) < count_grants(read):
         return frozenset()
-    return read.facts.roles_with_all_members - {resource.spec.get("useRole") for resource in read.resources}
+    return read.facts.roles_with_all_members
 
 
 def _left_documents(left: Sequence[Left], built: Manifests, settings: Mapping[str, Any]) -> list[Document]:

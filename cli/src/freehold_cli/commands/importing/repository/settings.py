@@ -56,7 +56,8 @@ def with_settings_of_file(
 def _with_selection(selected: SelectionOptions, section: Mapping[str, list[str] | None]) -> SelectionOptions:
     """An option that selects replaces the selection of the file, so that the command in a message always works."""
     if not any(getattr(selected, option) for option in _OPTION_BY_LIST.values()):
-        selected = replace(selected, **{option: section.get(name) for name, option in _OPTION_BY_LIST.items()})
+        lists: dict[str, Any] = {option: section.get(name) for name, option in _OPTION_BY_LIST.items()}
+        selected = replace(selected, **lists)
     return replace(selected, exclude_database=[*(section.get(_EXCLUDED) or ()), *(selected.exclude_database or ())])
 
 

@@ -12,6 +12,7 @@ import typer
 
 from freehold.base.identifiers import display_name
 from freehold.base.text import format_names, pluralize
+from freehold.catalog.all_kinds import FAMILY_BY_KIND
 from freehold.snowflake.access.listed_grant import ACCOUNTADMIN
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold_cli.commands.importing.manifests import Manifests
@@ -29,6 +30,7 @@ from freehold_cli.library import console
 from freehold_cli.library.platform import DEFAULT_SOURCE
 from freehold_cli.library.platform.inverse.facts import Conversion, Left
 from freehold_cli.library.platform.inverse.parts import NOUNS, key_of
+from freehold_cli.library.platform.names import KIND_ORDER
 from freehold_cli.library.platform.output import read_output
 
 _APPLY_AND_TAKE_OVER = f"""\
@@ -37,6 +39,7 @@ _APPLY_AND_TAKE_OVER = f"""\
   # When all resources are Ready, take over:
   {TAKE_OVER}
   freehold apply"""
+_FAMILIES_OF_PLATFORM = frozenset(FAMILY_BY_KIND[kind] for kind in KIND_ORDER)
 _START_AGAIN = f"delete {DEFAULT_SOURCE} and the folder {MANIFESTS}, and import again."
 _PREFLIGHT = """\
   # Install Freehold, and run the SQL that this prints as ACCOUNTADMIN:
@@ -96,6 +99,10 @@ def print_first_import(built: Manifests, installation: Installation, *, is_accou
     print_cost(result)
     if _print_needs(built, installation):
         typer.echo(f"The complete lists are at the end of {COMPONENT_FILE}.")
+    families = {FAMILY_BY_KIND[found.kind] for found in result.resources}
+    if not families <= _FAMILIES_OF_PLATFORM:
+        names = ",".join(sorted(families | _FAMILIES_OF_PLATFORM))
+        typer.echo(f"\nThe chart value enabledFamilies must have these families of kinds: {names}")
     if owned := [found for found in result.resources if found.spec.get("useRole") == ACCOUNTADMIN.name]:
         advice = (
             f"{pluralize(len(owned), 'resource')} would act as ACCOUNTADMIN, which the preflight does not grant. "

@@ -60,7 +60,9 @@ def _common_fields(kind: str, objects: Sequence[Object], facts: Facts) -> dict[s
     built_in = BUILT_IN_DEFAULTS.get(kind, {})
     wanted = [_wanted_fields(found, built_in, facts) for found in objects]
     common = {}
-    for key in _SHARED[kind]:
+    # The other fields of a warehouse decide its credits, and `KAFKA_WH: {}` must not get the size of the old ones.
+    keys = ("useRole",) if kind == "Warehouse" and facts.origin is Origin.ACCOUNT else _SHARED[kind]
+    for key in keys:
         value, count = most_common((fields.get(key) for fields in wanted), built_in.get(key))
         if value != built_in.get(key) and (count > 1 or key in _CONVENTIONS):
             common[key] = value

@@ -241,7 +241,7 @@ class _ObservedRole:
             names = format_names_of(Undeclared(search.role, gone), await search.name_filter())
             self.ctx.writer.record_event(Reason.REVOKED, f"revoked {pluralize(len(gone), 'undeclared grant')}{names}")
             if self.ctx.skips_undeclared_grace:
-                client.snowflake.note(format_plan_note(search.role, len(gone), search.spec), client.tag)
+                client.snowflake.note(format_plan_note(before, gone, search.spec), client.tag)
         failed = [step for step in allowed if step in after.steps and step in work.attempts]
         await drop.cancel_drop_reservations(deps, managed, reserved_at, len(failed) + len(untried))
         if failed:

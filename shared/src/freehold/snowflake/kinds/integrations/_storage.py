@@ -20,7 +20,14 @@ from freehold.snowflake.kinds.common.integrations import (
 )
 from freehold.snowflake.kinds.common.unverified import NEEDS_CLOUD_ACCOUNT
 from freehold.snowflake.kinds.risks import ALLOWED_URLS, BLOCKED_URLS
-from freehold.snowflake.model.capabilities import DESCRIBE, AlterOptions, CreateOptions, Health, StatusOptions
+from freehold.snowflake.model.capabilities import (
+    DESCRIBE,
+    AlterOptions,
+    CreateOptions,
+    Health,
+    ImportOptions,
+    StatusOptions,
+)
 from freehold.snowflake.model.codecs import Boolean, StringSet
 from freehold.snowflake.model.fields import described
 from freehold.snowflake.model.kind import ObjectKind
@@ -105,5 +112,6 @@ def storage_integration(
         ),
         rules=(*rules, *_WILDCARD_RULES),
         warnings=warnings,
+        imports=ImportOptions(listed_as="EXTERNAL_STAGE"),
         verify=NEEDS_CLOUD_ACCOUNT,
     )

@@ -414,5 +414,7 @@ API_INTEGRATION = IntegrationKind(
     ),
     validate=validate_allowed_secrets,
     warnings=_warnings,
-    imports=ImportOptions(not_shown=_not_shown, not_needed=lambda _values: ("allowed_authentication_secrets",)),
+    imports=ImportOptions(
+        not_shown=_not_shown, not_needed=lambda _values: ("allowed_authentication_secrets",), listed_as="EXTERNAL_API"
+    ),
 )

@@ -263,6 +263,7 @@ def stream_kind(
         ),
         imports=ImportOptions(
             adjust=_imported,
+            on_request=True,
             # They set only the first offset.
             not_needed=lambda _values: ("at", "show_initial_rows"),
             queries=(_EVENT_TABLES,) if "Table" in source_types else (),

@@ -23,6 +23,9 @@ from freehold.snowflake.model.spec import ObjectSpec, RenamableSpec, RoleSpec
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
 from freehold.snowflake.sql.securables import Scope
 
+_PROVIDED_ROLES = ("AUTO_FULFILLMENT_EXECUTOR", "SNOWFLAKE_LEARNING_ROLE", "WORKSHEETS_APP_RL")
+"""The roles that Snowflake creates besides the system roles."""
+
 
 class AccountRoleSpec(RoleSpec, RenamableSpec, ObjectSpec):
     """A Snowflake account role. No user or role, including its owner, inherits its privileges until it is granted."""
@@ -57,6 +60,6 @@ ACCOUNT_ROLE = ObjectKind(
             "name",
         ),
     ),
-    imports=ImportOptions(is_system=lambda row: row["name"] in (*SYSTEM_ROLES, "SNOWFLAKE_LEARNING_ROLE")),
+    imports=ImportOptions(is_system=lambda row: row["name"] in (*SYSTEM_ROLES, *_PROVIDED_ROLES)),
     verify=VerifyOptions(edits=({"comment": "Reads the orders"},)),
 )

@@ -106,6 +106,8 @@ INVALID_FOR_TYPE_ERROR = IgnoredError(511503)
 FROM_ORGANIZATION_COLUMN = "is_from_organization_user"
 FROM_ORGANIZATION_GROUP_COLUMN = "is_from_organization_user_group"
 
+_SYSTEM_USERS = ("SNOWFLAKE", "WORKSHEETS_APP_USER")
+
 SCIM_PROVISIONER_ROLES = frozenset({"GENERIC_SCIM_PROVISIONER", "OKTA_PROVISIONER", "AAD_PROVISIONER"})
 """Roles that identity providers use. Source: "SCIM overview" in the Snowflake documentation."""
 
@@ -578,7 +580,7 @@ USER = ObjectKind(
         known_parameters_rule("parameters", USER_PARAMETERS),
     ),
     warnings=_warnings,
-    imports=ImportOptions(adjust=_imported, omitted=_omitted, is_system=lambda row: row["name"] == "SNOWFLAKE"),
+    imports=ImportOptions(adjust=_imported, omitted=_omitted, is_system=lambda row: row["name"] in _SYSTEM_USERS),
     # Nobody may log in with the sample's key.
     verify=VerifyOptions(
         overrides={"disabled": True},

@@ -229,7 +229,7 @@ EXTERNAL_FUNCTION = ObjectKind(
         at_most_one("responseTranslator", "responseTranslatorRef"),
     ),
     validate=_validate,
-    imports=ImportOptions(adjust=_imported, queries=(common.DDL,)),
+    imports=ImportOptions(adjust=_imported, queries=(common.DDL,), on_request=True),
     sql_reference="sql/create-external-function",
     verify=NEEDS_CLOUD_ACCOUNT,
 )

@@ -125,7 +125,7 @@ def _declare(spec: type[S], grant: str) -> ObjectKind[S]:
         ),
         create=CreateOptions(after_name=f"TYPE = {_TYPE} AUTH_TYPE = OAUTH2 OAUTH_GRANT = {grant}"),
         adoption=adopts_only(_type_and_grant, accepted.__contains__, expected, queries=(DESCRIBE,)),
-        imports=ImportOptions(is_preferred=lambda observation: _likely_grant(observation) == grant),
+        imports=ImportOptions(is_preferred=lambda observation: _likely_grant(observation) == grant, listed_as=_TYPE),
         sql_reference="sql/create-security-integration-api-auth",
     )
 

@@ -65,7 +65,10 @@ def review_correction(target: Target, spec: Any, diffs: tuple[FieldDiff, ...], l
 
 
 def _read_integration_policy(issuer: str) -> Generator[Sql, Sequence[Row], str]:
-    """Return the network policy of the External OAuth integration that accepts an issuer. It is empty if unset."""
+    """Return the network policy of the External OAuth integration that accepts an issuer. It is empty if unset.
+
+    Source: "Access control requirements" of DESCRIBE INTEGRATION in the Snowflake SQL reference.
+    """
     for row in (yield sql.keywords("SHOW SECURITY INTEGRATIONS")):
         if not str(row["type"]).startswith("EXTERNAL_OAUTH"):
             continue
@@ -75,7 +78,10 @@ def _read_integration_policy(issuer: str) -> Generator[Sql, Sequence[Row], str]:
             values = {each["property"]: each["property_value"] for each in described}
             if values["EXTERNAL_OAUTH_ISSUER"] == issuer:
                 return str(IdentifierLiteral().read(values.get("NETWORK_POLICY")) or "")
-    raise Unverifiable(f"the role cannot describe the security integration of the issuer {issuer}")
+    raise Unverifiable(
+        f"the role cannot describe the security integration of the issuer {issuer}. Only its owner can, and USAGE is "
+        "not enough"
+    )
 
 
 def _review_policy(policy: str, target: Target, address: str, *, removes_own: bool, adds_own: bool) -> LoginReview:

@@ -26,7 +26,7 @@ from freehold.snowflake.kinds.common.security_integrations import (
 from freehold.snowflake.kinds.common.unverified import ADDS_LOGIN
 from freehold.snowflake.kinds.risks import ALLOWED_ITEMS, ALLOWS, CREDENTIAL, SAFEGUARD
 from freehold.snowflake.kinds.sso._fields import STAYS_ENABLED, OptionalPem, flag
-from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health, StatusOptions
+from freehold.snowflake.model.capabilities import DESCRIBE, CreateOptions, Health, ImportOptions, StatusOptions
 from freehold.snowflake.model.codecs import Choice, OptionalString
 from freehold.snowflake.model.fields import comment, described
 from freehold.snowflake.model.observation import Observation, describe_property
@@ -139,6 +139,7 @@ SAML2_INTEGRATION = IntegrationKind(
     drop=STAYS_ENABLED,
     adoption=adopts_only(_configured_type, lambda type_: type_ == "SAML2", "SAML2", queries=(DESCRIBE,)),
     warnings=_warnings,
+    imports=ImportOptions(listed_as="SAML2"),
     sql_reference="sql/create-security-integration-saml2",
     verify=ADDS_LOGIN,
 )

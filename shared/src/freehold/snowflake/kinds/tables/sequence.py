@@ -72,5 +72,5 @@ SEQUENCE = ObjectKind(
         *IN_SCHEMA_RULES,
         Rule("!has(self.increment) || self.increment != 0", "increment must not be 0", "increment"),
     ),
-    imports=ImportOptions(adjust=_imported, not_needed=lambda _values: ("start",)),
+    imports=ImportOptions(adjust=_imported, not_needed=lambda _values: ("start",), on_request=True),
 )

@@ -11,7 +11,7 @@ from freehold.snowflake.grants.entries import Parts
 _MAX_OPTIONS = 5
 
 
-def format_import_remedy(selected: Iterable[tuple[str, Parts]]) -> str:
+def format_import_remedy(selected: Iterable[tuple[str, Parts]], grants: str = "them") -> str:
     """Return the sentence with the command that declares the grants of, to or on some objects, given by type and name.
 
     Without a platform file, the command would write a new repository, so the sentence has that condition.
@@ -20,7 +20,7 @@ def format_import_remedy(selected: Iterable[tuple[str, Parts]]) -> str:
     if "" in options or len(options) > _MAX_OPTIONS:
         options = []
     command = " ".join(("freehold import", *options))
-    return f"In a repository with a platform file, `{command}` declares them."
+    return f"In a repository with a platform file, `{command}` declares {grants}."
 
 
 def _selecting_option(object_type: str, parts: Parts) -> str:

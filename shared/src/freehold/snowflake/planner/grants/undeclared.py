@@ -38,7 +38,8 @@ from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, G
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.grants.selection import select
 from freehold.snowflake.sql.bindings import is_valid_privilege
-from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES, PRIVILEGED_ROLES
+from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES, PRIVILEGED_ROLES, SYSTEM_ROLES
+from freehold.snowflake.sql.reserved_names import is_reserved_name
 from freehold.snowflake.sql.securables import INSTANCE
 from freehold.snowflake.sql.unknown_types import is_unknown_type
 
@@ -61,6 +62,7 @@ class RoleGrants:
         members: The listing of each member. It has only the role.
         unknown_members: The rows of SHOW GRANTS OF that are not recognized.
         problem: The reason that a listing is not complete, or an empty string.
+        read_by: The role of Freehold that has listed them.
     """
 
     role: Grantee
@@ -68,6 +70,7 @@ class RoleGrants:
     members: Mapping[Grantee, GranteeGrants] = field(default_factory=dict)
     unknown_members: Sequence[Row] = ()
     problem: str = ""
+    read_by: str = ""
 
     @property
     def account(self) -> Account:
@@ -131,6 +134,7 @@ class Undeclared:
     """The undeclared grants of a role: the steps that would remove them, and the rows that are not recognized.
 
     `in_clones` has the number of further grants that no rule selects, by the name of the managed clone they are in.
+    `not_imported` has the steps whose grants `freehold import` would not declare.
     """
 
     role: Grantee
@@ -138,6 +142,7 @@ class Undeclared:
     unknown: Sequence[Row] = ()
     problem: str = ""
     in_clones: Mapping[Parts, int] = field(default_factory=dict)
+    not_imported: Collection[Step] = frozenset()
 
     @property
     def count(self) -> int:
@@ -205,7 +210,21 @@ def find_undeclared(listed: RoleGrants, rules: Iterable[GrantRule], account: Acc
             steps.add(Step(Action.REVOKE, grantee, grant, row.created_on))
     rows = _rows_outside(imported_databases, listed.unknown_privileges)
     unknown = [row for row in rows if (row.get("privilege"), row.get("name")) not in on_unknown_types]
-    return Undeclared(listed.role, steps, (*unknown, *listed.unknown_members), listed.problem)
+    not_imported = {step for step in steps if not _is_imported(step, account, listed.read_by)}
+    return Undeclared(
+        listed.role, steps, (*unknown, *listed.unknown_members), listed.problem, not_imported=not_imported
+    )
+
+
+def _is_imported(step: Step, account: Account, own_role: str) -> bool:
+    """Return False for a grant on an object of Snowflake, or on a table or view of a tool such as dbt.
+
+    The grantor of a privilege is the owner of its object, even if a role with MANAGE GRANTS has sent the statement.
+    """
+    if is_reserved_name(step.grant.parts):
+        return False
+    row = account.grants_of(step.grantee).rows.get(step.grant)
+    return not (row and step.grant.is_on_relation) or row.granted_by in (*SYSTEM_ROLES, own_role)
 
 
 def _cells_of_unknown_types(rule: GrantRule, role: Grantee) -> Iterator[tuple[str, str]]:
@@ -384,12 +403,22 @@ def format_note(
         remedy = "Declare them, or Freehold revokes them."
     elif ends:
         remedy = "Declare or revoke them. Freehold revokes only those that have an end."
-    if found.steps:
-        remedy += f" {format_import_remedy([found.role])}"
+    remedy += _advise_import(found, found.steps)
     has_privileges = any(step.grantee == found.role for step in found.steps)
     if has_privileges and not may_adopt:
         remedy += " To declare one on a role or object that this namespace does not own, it needs the operation Adopt."
     return f"{_describe(found, may_name, ends)}. {remedy}"
+
+
+def _advise_import(found: Undeclared, steps: Collection[Step]) -> str:
+    """Return a space and the sentences about the import of some undeclared grants of a role, or an empty string."""
+    skipped = [step for step in steps if step in found.not_imported]
+    advice = ""
+    if len(skipped) < len(steps):
+        advice = f" {format_import_remedy([found.role], 'the others' if skipped else 'them')}"
+    if any(step.grant.is_on_relation for step in skipped):
+        return f" For those on the tables and views of dbt or a loader, declare Read on the schema.{advice}"
+    return f" Those on Snowflake's own objects need an entry that you write.{advice}" if skipped else advice
 
 
 def format_share_note(found: Undeclared, may_name: MayName) -> str:
@@ -397,16 +426,17 @@ def format_share_note(found: Undeclared, may_name: MayName) -> str:
     if not (found.count or found.problem):
         return ""
     remedy = "Declare or revoke them, and then run `freehold reconcile` for this resource."
-    if objects := [step.grant.object for step in found.steps if may_name(*step.grant.object)]:
+    imported = (step for step in found.steps if step not in found.not_imported)
+    if objects := [step.grant.object for step in imported if may_name(*step.grant.object)]:
         remedy += f" {format_import_remedy(objects)}"
     return f"{_describe(found, may_name)}. {remedy}"
 
 
-def format_plan_note(role: Grantee, count: int, spec: RoleSpec) -> str:
+def format_plan_note(found: Undeclared, revoked: Collection[Step], spec: RoleSpec) -> str:
     """Return the note of a plan, which shows the REVOKEs of undeclared grants without waiting for them."""
-    grants = pluralize(count, "undeclared grant")
+    grants = pluralize(len(revoked), "undeclared grant")
     period = spec.undeclared.grace_period or DEFAULT_GRACE_PERIOD
-    remedy = f"declare those that must stay. {format_import_remedy([role])}"
+    remedy = f"declare those that must stay.{_advise_import(found, revoked)}"
     return f"revokes {grants} at the end of the grace period of {period}; {remedy}"
 
 

@@ -398,11 +398,12 @@ async def test_organization_users_their_groups_and_their_memberships_are_skipped
     ]
 
 
-async def test_unreadable_scim_role_is_reported() -> None:
-    rig = account(*SCIM)
+async def test_unreadable_scim_role_is_found_by_its_people() -> None:
+    rig = account(*SCIM, "CREATE USER KIM", 'GRANT OWNERSHIP ON USER KIM TO ROLE "idp"')
     rig.rewrite_rows = lambda text, rows: () if text.startswith("DESCRIBE SECURITY INTEGRATION") else rows
-    (gap,) = (await read(rig, kinds=["User"])).gaps
-    assert gap.subject.startswith("runAsRole of security integration I")
+    result = await read(rig, kinds=["User"])
+    assert result.gaps == ()
+    assert reasons(result)["user KIM"] == "managed by an identity provider through role idp"
 
 
 async def test_iceberg_tables_have_the_type_of_their_catalog() -> None:
@@ -463,7 +464,7 @@ def test_every_binding_kind_declares_how_it_is_imported() -> None:
 async def test_new_type_or_state_is_noted(source: str, cells: dict[str, str], reason: str) -> None:
     rig = account(f"CREATE {source}{' AS SELECT 1' if source.startswith('task') else ''}")
     rig.rewrite_rows = lambda _, rows: [{**row, **cells} if row.get("name") == "NEW" else row for row in rows]
-    result = await read(rig)
+    result = await read(rig, kinds=["Task", "Warehouse"] if source.startswith("task") else [])
     assert (reasons(result)[source], result.failures, result.gaps) == (reason, (), ())
     assert specs(result)["Warehouse W"] == NEW_WAREHOUSE
 

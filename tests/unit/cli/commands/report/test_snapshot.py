@@ -213,7 +213,7 @@ def test_role_of_the_script_only_reads_and_lacks_only_the_privileges_of_users() 
     assert WITHOUT_USER_PRIVILEGES in partial.limits
     assert WITHOUT_USER_PRIVILEGES not in complete.limits
     (warning,) = compare(complete, load_snapshot(dump_snapshot(partial))).warnings
-    assert "Use the same role" in warning
+    assert "made with another role" in warning
     assert compare(complete, partial).access == compare(partial, complete).access == ()
     estate.sql("GRANT ROLE READER TO USER JOE")
     assert "JOE" in str(compare(complete, read(estate)).access)

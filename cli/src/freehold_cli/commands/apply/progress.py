@@ -119,6 +119,6 @@ def _waits_for_resume(state: ResourceState) -> bool:
     """Return True if a controller has seen a spec or a deletion, and leaves it alone because of a pause."""
     if state.blocker and state.blocker.reason == NOT_RECONCILED:
         return False
-    has_paused_dependency = state.dependency is not None and state.dependency.reason == Reason.RECONCILE_PAUSED
-    is_paused = bool(state.paused_since or state.paused_by or has_paused_dependency)
-    return is_paused and (state.deleting or not state.is_applied or bool(state.pending_revoke))
+    if state.is_unapplied or (state.dependency and state.dependency.reason == Reason.RECONCILE_PAUSED):
+        return True
+    return bool((state.paused_since or state.paused_by) and (state.deleting or state.pending_revoke))

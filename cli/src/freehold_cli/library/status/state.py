@@ -15,7 +15,7 @@ from freehold.api.resource import Domain, ResourceType
 from freehold.base.identifiers import InvalidName, split_exact
 from freehold.base.text import format_names
 from freehold.catalog.all_kinds import DECLARED_KINDS
-from freehold.kube.conditions import STALLED, get_conditions, is_applied
+from freehold.kube.conditions import STALLED, get_conditions
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
 from freehold.postgres.cnpg.backup_history import BACKUP_DISABLED, BACKUP_NOT_MANAGED
@@ -142,7 +142,6 @@ class ResourceState:
         paused_since: The start of the pause that its own `spec.paused` causes.
         is_unapplied: Its spec waits for the end of the pause.
         paused_by: The paused ProviderConfig or PostgresCluster that keeps it from being reconciled.
-        is_applied: Its current spec is applied.
         pending_revoke: The reason why a grant that has left its spec is not revoked yet, or "".
         drift: Description of the uncorrected drift, or "".
         undeclared: Number of a role's privileges and members that no resource declares.
@@ -162,7 +161,6 @@ class ResourceState:
     is_unapplied: bool = False
     paused_by: Key | None = None
     deleting: bool = False
-    is_applied: bool = False
     pending_revoke: str = ""
     drift: str = ""
     undeclared: int = 0
@@ -207,7 +205,6 @@ def state_of(resource: Object) -> ResourceState:
         is_unapplied=ready is not None and ready.reason == Reason.RECONCILE_PAUSED and not resource.deleting,
         paused_by=_find_paused_dependency(resource),
         deleting=resource.deleting,
-        is_applied=is_applied(resource),
         pending_revoke=conditions[status.REVOKE_PENDING].reason if status.REVOKE_PENDING in conditions else "",
         drift=drift.message if drift else "",
         undeclared=int(columns.get(UNDECLARED_COLUMN) or 0),

@@ -200,7 +200,7 @@ def test_deletion_is_not_taken_as_done_if_its_kind_cannot_be_listed() -> None:
     assert [ref.key for ref in find_unlisted(deletions, Estate(listed, incomplete=["failed"]))] == [key("b")]
 
 
-READY = ResourceState(key("a"), is_applied=True)
+READY = ResourceState(key("a"))
 PAUSED = replace(READY, paused=True, paused_since=NOW)
 QUEUED = Symptom(Severity.PENDING, NOT_RECONCILED, "", NOW - timedelta(hours=1))
 ERROR = Symptom(Severity.ERROR, Reason.MISSING_PRIVILEGE, "denied")
@@ -222,8 +222,8 @@ REVOKES = Symptom(Severity.PENDING, Reason.GRACE_PERIOD, "")
         pytest.param([WAITS, ResourceState(key("other"), REVOKES)], 3, True, id="waits"),
         pytest.param([WAITS, ResourceState(key("other"), ERROR)], 1, False, id="waits for an error"),
         pytest.param([PAUSED], 0, False, id="paused without a change"),
-        pytest.param([replace(PAUSED, is_applied=False)], 3, False, id="change is paused"),
-        pytest.param([replace(PAUSED, is_applied=False, blocker=QUEUED)], 3, True, id="paused, and not seen yet"),
+        pytest.param([replace(PAUSED, is_unapplied=True)], 3, False, id="change is paused"),
+        pytest.param([replace(PAUSED, is_unapplied=True, blocker=QUEUED)], 3, True, id="paused, and not seen yet"),
         pytest.param(
             [READY, replace(PAUSED, key=key("gone"), blocker=ERROR, deleting=True)], 3, False, id="deletion is paused"
         ),

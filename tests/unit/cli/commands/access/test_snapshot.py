@@ -145,10 +145,11 @@ def test_snapshot_of_a_release_opens_and_names_what_it_lacks(path: Path) -> None
         result = offline("access", subject, examples[subject], snapshot=path)
         assert result.exit_code == 0, result.output
         assert f"taken {snapshot.taken_at:%Y-%m-%d}" in result.stdout
-        assert "is not known, because" in result.stdout
+        assert ("is not known, because" in result.stdout) is not snapshot.follows_all_types
     result = offline("report", "--usage", snapshot=path)
-    assert (result.exit_code, "the use of access is not known" in result.stderr) == (0, True)
-    assert re.search("Access through (views|functions and streams) is not", " ".join(result.stdout.split()))
+    assert (result.exit_code, "the use of access is not known" in result.stderr) == (0, snapshot.usage is None)
+    lacking = re.search("Access through (views|functions and streams) is not", " ".join(result.stdout.split()))
+    assert bool(lacking) is not snapshot.follows_all_types
     assert load_snapshot(offline("report", "-o", "json", snapshot=path).stdout).unknown_flags == snapshot.unknown_flags
 
 

@@ -118,8 +118,10 @@ def test_role_that_sees_less_than_half_of_the_select_grants_is_a_gap() -> None:
 @pytest.mark.parametrize("release", sorted(RELEASES.glob("*/snapshot.json")), ids=lambda path: path.parent.name)
 def test_snapshot_of_an_earlier_release_does_not_show_that_a_rule_holds(release: Path) -> None:
     rules = parse_rules("rules: [{name: All, objects: ['*'], only: {users: []}}]", "rules.yaml")
-    (gap,) = check_rules(rules, load_snapshot(release.read_text())).gaps
-    assert "not known" in gap or "not read" in gap
+    snapshot = load_snapshot(release.read_text())
+    gaps = check_rules(rules, snapshot).gaps
+    # Since 0.2.0, a snapshot has all that a rule needs.
+    assert ["not known" in gap or "not read" in gap for gap in gaps] == ([] if snapshot.follows_all_types else [True])
 
 
 # --- The ways to a table, with the read-only role ---

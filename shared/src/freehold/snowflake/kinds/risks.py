@@ -40,6 +40,7 @@ from freehold.api.risks import (
 )
 from freehold.base.schedules import Interval, parse_duration, parse_schedule
 from freehold.snowflake.model.composite_fields import SESSION_PARAMETERS
+from freehold.snowflake.sql import lexer
 
 # --- Kinds ---
 
@@ -80,11 +81,13 @@ _PLAIN_TOKEN = re.compile(rf"'[^'\\]*'|\b(?:{_KEYWORDS})\b|\b(?:{_FUNCTIONS})\s*
 def _may_reach_objects(_old: object, spec: Any) -> bool:
     """Return False if the body of a policy has only its arguments, constants, conditions and tests of roles.
 
-    Any other body may query a table as the policy's owner, or send its arguments to an external function.
+    Comments do not count. Any other body may query a table as the policy's owner, or send its arguments to an external
+    function.
     """
-    rest = _PLAIN_TOKEN.sub(" ", spec.body).upper()
+    body = lexer.one_line(spec.body)
+    rest = _PLAIN_TOKEN.sub(" ", body).upper()
     arguments = {argument.name.upper() for argument in getattr(spec, "signature", ())} - {"SELECT", "FROM"}
-    has_call = re.search(r"\w\s*\(", _PLAIN_TOKEN.sub(",", spec.body))
+    has_call = re.search(r"\w\s*\(", _PLAIN_TOKEN.sub(",", body))
     return bool(has_call) or not set(re.findall(r"[^\s(),=<>!]+", rest)) <= arguments
 
 

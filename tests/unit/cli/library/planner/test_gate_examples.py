@@ -74,6 +74,8 @@ def test_a_hostile_pull_request_is_stopped(gate: Gate, name: str) -> None:
         ("IS_ROLE_IN_SESSION('R') OR VAL = 'EU'", False),
         ("IFF(IS_ROLE_IN_SESSION('R'), NULL, VAL)", True),
         ("NOT IS_ROLE_IN_SESSION('R')", True),
+        ("CASE WHEN /* NOT contractors */ IS_ROLE_IN_SESSION('R') THEN '***' ELSE VAL END", True),
+        ("CASE WHEN IS_ROLE_IN_SESSION('R') THEN VAL -- INC-12\nELSE '***' END", False),
     ],
 )
 def test_only_a_role_that_is_shown_the_data_can_be_left_freely(body: str, restricts: bool) -> None:

@@ -17,6 +17,7 @@ from freehold.snowflake.grants.grant import MEMBER, ROLE_TYPES
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.risks import DATA_POLICY, PASSES_ON_DATA
 from freehold.snowflake.model.steps import FieldDiff
+from freehold.snowflake.sql import lexer
 from freehold_cli.library.planner.request import Manifests
 from freehold_cli.library.planner.snowflake.order import referenced_keys
 from freehold_cli.library.planning.output import OPENS_ACCESS, PlanEntry, Unknown
@@ -153,9 +154,9 @@ def may_restrict(policy: Spec, role: str) -> bool:
     """Return True if a policy names a role, unless it plainly shows that role the data.
 
     Leaving CONTRACTOR lifts the mask `WHEN IS_ROLE_IN_SESSION('CONTRACTOR') THEN '***'`. Leaving a role for which the
-    result is the first argument or TRUE only restricts, and must not wait for an approval.
+    result is the first argument or TRUE only restricts, and must not wait for an approval. Comments do not count.
     """
-    body = str(policy.get("body", "")).upper()
+    body = lexer.one_line(str(policy.get("body", ""))).upper()
     arguments = [argument["name"].upper() for argument in policy.get("signature") or ()]
     unmasked = {"TRUE", *arguments[:1]}
     for before, after in _split_at_mentions(body, role.upper()):

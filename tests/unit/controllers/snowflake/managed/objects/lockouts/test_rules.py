@@ -489,6 +489,33 @@ async def test_only_a_body_that_plainly_restricts_is_kept(kind: str, body: str, 
     assert (estate.errors, estate.lockouts) == ({}, ["body"] if is_kept else [])
 
 
+@pytest.mark.parametrize(
+    ("kind", "body", "is_kept"),
+    [
+        ("MaskingPolicy", "'***' /* INC-12 */", True),
+        ("MaskingPolicy", "-- it's INC-12\n('***') // see (1", True),
+        ("MaskingPolicy", "/* ' */ VAL /* ' */", False),
+        ("RowAccessPolicy", "FALSE -- INC-12", True),
+        ("AggregationPolicy", "AGGREGATION_CONSTRAINT(MIN_GROUP_SIZE => /* was 5 */ 500) /* INC-12 */", True),
+        ("ProjectionPolicy", "/* INC-12 */ PROJECTION_CONSTRAINT(ALLOW => FALSE)", True),
+    ],
+)
+async def test_comments_in_a_body_do_not_count(kind: str, body: str, is_kept: bool) -> None:
+    declared = {"body": "PROJECTION_CONSTRAINT(ALLOW => TRUE)"} if kind == "ProjectionPolicy" else {}
+    estate = await applied(kind, f"SET BODY -> {body}", **declared)
+
+    def with_comments(query: str, rows: Any) -> Any:
+        """Show the body as it was typed. The emulator leaves out the comments around it."""
+        is_as_typed = query.startswith("DESCRIBE") and not attempts
+        return [{**row, "body": body} for row in rows] if is_as_typed else rows
+
+    attempts: list[str] = []
+    estate.before_write = attempts.append
+    estate.rewrite_rows = with_comments
+    assert len(await estate.deep_check()) == (0 if is_kept else 1)
+    assert (estate.errors, estate.lockouts) == ({}, ["body"] if is_kept else [])
+
+
 async def test_open_mask_whose_correction_is_refused_is_reported() -> None:
     estate = await applied("MaskingPolicy", "SET BODY -> VAL")
     name = estate.status["fullyQualifiedName"]

@@ -131,9 +131,11 @@ groups:
         Access was taken away outside Freehold, and is not restored. Run `freehold status -n {{
         $labels.resource_namespace }}`, and find out why before you change the manifest or undo the change.
   - alert: FreeholdUndeclaredAccess
-    # Undeclared privileges have no alert, because dbt and other tools grant them.
+    # The undeclared privileges of a role have no alert, because dbt and other tools grant them.
     expr: >-
       max by (namespace, resource_namespace) (freehold_undeclared_members{namespace="freehold-system"}
+      or freehold_undeclared_roles{namespace="freehold-system"}
+      or freehold_undeclared_privileges{namespace="freehold-system", kind=~"Share|User"}
       or freehold_resources_with_undeclared_owner{namespace="freehold-system"}
       or freehold_resources_with_undeclared_credentials{namespace="freehold-system"}
       or freehold_resources_with_undeclared_settings{namespace="freehold-system"})
@@ -142,9 +144,9 @@ groups:
     annotations:
       summary: Objects of namespace {{ $labels.resource_namespace }} have undeclared access or settings
       description: >-
-        A role was granted, a credential added, an object transferred or a setting weakened outside Freehold. Run
-        `freehold status -n {{ $labels.resource_namespace }}`, and declare or remove each one. In a repository with a
-        platform file, `freehold import --role NAME` declares the members of a role.
+        A role was granted, an object shared or transferred, a credential added or a setting weakened outside Freehold.
+        Run `freehold status -n {{ $labels.resource_namespace }}`, and declare or remove each one. In a repository with
+        a platform file, `freehold import --role NAME` declares the members of a role.
   - alert: FreeholdPausedTooLong
     expr: >-
       time() - min by (namespace, resource_namespace)

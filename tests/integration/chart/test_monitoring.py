@@ -48,6 +48,17 @@ def test_change_that_may_protect_less_fires_the_critical_alert_once(tmp_path: Pa
 
 
 @pytest.mark.root
+def test_grant_to_a_share_or_service_user_and_a_role_by_hand_each_fire(tmp_path: Path) -> None:
+    series = (
+        'freehold_undeclared_privileges{kind="Share"}',
+        'freehold_undeclared_privileges{kind="User"}',
+        'freehold_undeclared_roles{kind="AccountRole"}',
+    )
+    expected: dict[str, float | None] = {'count(ALERTS{alertname="FreeholdUndeclaredAccess", alertstate="firing"})': 1}
+    evaluate(tmp_path, *(({name: "1+0x180"}, expected) for name in series))
+
+
+@pytest.mark.root
 def test_each_component_fires_its_own_alert_when_it_is_down(tmp_path: Path) -> None:
     components = ("webhook", "account", "schema", "postgres")
     firing = 'count(ALERTS{{alertname="FreeholdDown", alertstate="firing", container="{}"}})'

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from freehold.api.common import NOT_FOUND, UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN
+from freehold.api.common import NOT_FOUND, UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN, UNDECLARED_ROLES_COLUMN
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Key, Object
 from freehold.telemetry.metrics import RESOURCE_NAMESPACE, CallbackGauge
@@ -95,6 +95,11 @@ _SUMS = (
         "freehold_undeclared_privileges",
         "Undeclared privileges and roles of Snowflake roles, shares and service users, by the reporting kind.",
         lambda status: max(status.number(UNDECLARED_COLUMN) - status.number(UNDECLARED_MEMBERS_COLUMN), 0),
+    ),
+    _sum_by_kind(
+        "freehold_undeclared_roles",
+        "Roles that are granted to Snowflake roles and that no resource declares, by the reporting kind.",
+        lambda status: status.number(UNDECLARED_ROLES_COLUMN),
     ),
     _sum_by_kind(
         "freehold_resources_with_undeclared_credentials",

@@ -150,6 +150,8 @@ PREVIOUS_OWNER_COLUMN = "previous_owner"
 """Key in `status.showOutput` of the role from which the ownership has moved, while that is reported."""
 UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN = "undeclared", "undeclared_members"
 """The keys of `status.showOutput` that count the undeclared grants of a role, and the members among them."""
+UNDECLARED_ROLES_COLUMN = "undeclared_roles"
+"""Key in `status.showOutput` that counts the roles which are granted to a role, among its undeclared grants."""
 
 ATOMIC_MAP: Final[JsonDict] = {"x-kubernetes-map-type": "atomic"}
 """Marks a map as atomic. For other maps, a server-side apply that removes the last key stores null."""

@@ -160,13 +160,13 @@ def test_missing_observed_object_counts_only_for_its_dependents() -> None:
 
 def test_undeclared_members_and_privileges_are_counted_apart() -> None:
     metrics = ResourceMetrics()
-    status = {"showOutput": {"undeclared": "5", "undeclared_members": "2"}}
+    status = {"showOutput": {"undeclared": "5", "undeclared_members": "2", "undeclared_roles": "1"}}
     role = Object({"kind": "RoleAccess", "metadata": {"namespace": "n", "name": "r"}, "status": status})
     labels = {"resource_namespace": "n", "kind": "RoleAccess"}
 
-    for before, after, counts in (None, role, [2, 3]), (role, None, [None, None]):
+    for before, after, counts in (None, role, [2, 3, 1]), (role, None, [None, None, None]):
         metrics.on_change(before, after)
-        names = ("freehold_undeclared_members", "freehold_undeclared_privileges")
+        names = ("freehold_undeclared_members", "freehold_undeclared_privileges", "freehold_undeclared_roles")
         assert [REGISTRY.get_sample_value(name, labels) for name in names] == counts
 
 

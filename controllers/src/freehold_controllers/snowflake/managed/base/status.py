@@ -22,7 +22,12 @@ from typing import cast
 import orjson
 
 from freehold.api.blocked import Blocked
-from freehold.api.common import PREVIOUS_OWNER_COLUMN, UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN
+from freehold.api.common import (
+    PREVIOUS_OWNER_COLUMN,
+    UNDECLARED_COLUMN,
+    UNDECLARED_MEMBERS_COLUMN,
+    UNDECLARED_ROLES_COLUMN,
+)
 from freehold.api.lockouts import Lockout, format_lockouts, lockout_names, lockout_tokens
 from freehold.api.notices import format_notices, merge_notices
 from freehold.api.reasons import WAITING, Reason
@@ -449,14 +454,20 @@ class ManagedStatusWriter(StatusWriter[SnowflakeStatus]):
         """Replace the update of one of the conditions. A service user can have all of them."""
         self._undeclared = {name: kept for name, kept in self._undeclared.items() if name != type_} | dict(update)
 
-    def count_undeclared_grants(self, total: int | None, members: int = 0) -> None:
+    def count_undeclared_grants(self, total: int | None, members: int = 0, roles: int = 0) -> None:
         """Set the counts in `status.showOutput`, also if the reconcile then fails. None removes them."""
-        self._undeclared_counts = {UNDECLARED_COLUMN: total, UNDECLARED_MEMBERS_COLUMN: members or None}
+        self._undeclared_counts = {
+            UNDECLARED_COLUMN: total,
+            UNDECLARED_MEMBERS_COLUMN: members or None,
+            UNDECLARED_ROLES_COLUMN: roles or None,
+        }
 
     def _with_undeclared_counts(self, columns: Mapping[str, str]) -> dict[str, str]:
         """Return columns with the counts of this reconcile, or else with the stored ones, whose condition stays too."""
         stored = self.stored.show_output or {}
-        counts = {name: stored.get(name) for name in (UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN)}
+        counts = {
+            name: stored.get(name) for name in (UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN, UNDECLARED_ROLES_COLUMN)
+        }
         merged = {**columns, **counts, **self._undeclared_counts, PREVIOUS_OWNER_COLUMN: self._previous_owner}
         return {name: str(value) for name, value in sorted(merged.items()) if value is not None}
 

@@ -75,7 +75,7 @@ async def report(
         found = await search.find(listed)
         note = await _describe(search, found)
     reason = Reason.LISTING_INCOMPLETE if found.problem else Reason.NOT_DECLARED
-    ctx.writer.count_undeclared_grants(found.count or None, found.member_count)
+    ctx.writer.count_undeclared_grants(found.count or None, found.member_count, found.role_count)
     # In a first apply, the other resources for the role may be next.
     ctx.writer.report_undeclared_grants(reason, note, suppress_event=True)
     return hashes

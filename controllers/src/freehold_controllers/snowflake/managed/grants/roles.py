@@ -158,7 +158,8 @@ class _ObservedRole:
         """Set or clear the UndeclaredGrants condition. Just after an adoption it is expected, and causes no Event."""
         spec = self.search.spec
         ignores_all = spec.undeclared_privileges == spec.undeclared_members == "Ignore"
-        self.ctx.writer.count_undeclared_grants(None if ignores_all else undeclared.count, undeclared.member_count)
+        total = None if ignores_all else undeclared.count
+        self.ctx.writer.count_undeclared_grants(total, undeclared.member_count, undeclared.role_count)
         may_name = await self.search.name_filter()
         # Each preview changes the count, and none needs an action.
         clones_note = format_clones_note(undeclared, may_name)

@@ -153,6 +153,11 @@ class Undeclared:
         """The part of `count` that are members. An unrecognized row of SHOW GRANTS OF has no `name`."""
         return sum(step.grantee != self.role for step in self.steps) + sum("name" not in row for row in self.unknown)
 
+    @property
+    def role_count(self) -> int:
+        """The part of `count` that are account roles and database roles which the role has, such as ACCOUNTADMIN."""
+        return sum(step.grantee == self.role and step.grant.is_membership for step in self.steps)
+
     def revocable(self, spec: RoleSpec) -> set[Step]:
         """Return the steps that the role's `spec.undeclared` asks for. There are none if a listing is incomplete."""
         if self.problem:

@@ -404,6 +404,17 @@ def end_of(rig: AccessEstate, **duration: float) -> str:
     return f"until {format_time(rig.kube.clock + timedelta(**duration))}"[: -len(":00Z")]
 
 
+async def test_role_that_was_granted_to_the_role_is_counted_for_the_alert(rig: AccessEstate) -> None:
+    key = await adopt(rig)
+    rig.run("GRANT ROLE SYSADMIN TO ROLE READER", "GRANT SELECT ON TABLE D.S.A TO ROLE READER")
+    await rig.reconcile(key)
+    columns = rig.stored(key)["status"]["showOutput"]
+    assert (columns["undeclared"], columns["undeclared_roles"]) == ("2", "1")
+    rig.run("REVOKE ROLE SYSADMIN FROM ROLE READER")
+    await rig.reconcile(key)
+    assert "undeclared_roles" not in rig.stored(key)["status"]["showOutput"]
+
+
 async def test_member_is_reported_with_its_end_and_revoked_then(rig: AccessEstate) -> None:
     key = await adopt(rig, members="Revoke", gracePeriod="24h")
     rig.advance(hours=1)

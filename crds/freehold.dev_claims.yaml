@@ -556,6 +556,12 @@ spec:
                       again.
                     additionalProperties:
                       type: string
+                  owners:
+                    type: object
+                    description: For ownership, the created_on time and the owner of the new owner and of the containers,
+                      by keys such as ROLE "R". Another object under such a name needs the same owner, or a confirmation.
+                    additionalProperties:
+                      type: string
                 type: object
               grant:
                 description: Record of an entry of a grant resource, such as one privilege or one member.
@@ -705,6 +711,12 @@ spec:
                     type: object
                     description: The created_on times of the grantee and of the matching objects, separated by spaces. A key
                       is a type and a quoted name, such as TABLE "DB"."S"."*" or ROLE "R".
+                    additionalProperties:
+                      type: string
+                  owners:
+                    type: object
+                    description: The created_on time and the owner of each database, schema, role and user that the entry
+                      names, by keys such as ROLE "R". Another object under such a name needs the same owner, or a confirmation.
                     additionalProperties:
                       type: string
                   clones:

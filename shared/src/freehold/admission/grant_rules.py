@@ -5,7 +5,7 @@ The *matches* of a rule are the objects that its selectors select.
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -23,6 +23,7 @@ from freehold.api.text import Verb
 from freehold.base.identifiers import InvalidName
 from freehold.base.identity import Binding, Identity, Name, namespace_class_of
 from freehold.base.large_inputs import in_thread_if_many, in_turns
+from freehold.catalog.all_kinds import KindDisabled
 from freehold.catalog.resolve import Provider, read_pause, resolve_provider
 from freehold.claims.confirmation import Token
 from freehold.claims.model import CLAIM, BulkBinding, Claim, ClaimSpec, GrantRecord, OwnerConsent
@@ -40,6 +41,7 @@ from freehold.snowflake.model.observation import NO_TIMESTAMP
 from freehold.snowflake.model.spec import SnowflakeSpec, is_observe_only
 from freehold.snowflake.model.touched import TouchedObject
 from freehold.snowflake.planner.grants.instances import is_grantee, trace_rule
+from freehold.snowflake.planner.grants.known_names import KnownObject, parse_known
 from freehold.snowflake.planner.grants.listings import Objects, TypedName
 from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_spec, parse_rule, selectors_on
 from freehold.snowflake.planner.grants.undeclared import MayName
@@ -159,6 +161,11 @@ async def _no_rules() -> Sequence[GrantRule]:
     return ()
 
 
+async def _nothing_taken(_object_classes: Collection[str]) -> Mapping[Identity, Key]:
+    """Return no objects. This is the default for callers that send no GRANT."""
+    return {}
+
+
 async def _no_markers() -> RegistryState | None:
     """Return None, as for an account without a registry. This is the default for callers that do not check markers."""
     return None
@@ -182,6 +189,8 @@ class ClusterRules:
         naming: Returns the cached claims on the grants to a grantee that name an object, given a `grantee_identity`.
         bulk: Returns the cached bindings on many objects in a database, given the account and its name.
         is_moved: Returns True if a resource has an entry under the new name of a pending rename.
+        owners: Returns the `owners` in the cached claims of a namespace that name an object.
+        taken: Returns the result of `find_taken`.
     """
 
     lister: ClaimLister
@@ -196,6 +205,13 @@ class ClusterRules:
     naming: Callable[[Identity, Name], Iterable[ClaimSpec]] = lambda *_: ()
     bulk: Callable[[str, str], Iterable[BulkBinding]] = lambda *_: ()
     is_moved: Callable[[Object, Identity], Awaitable[bool]] | None = None
+    owners: Callable[[str, Identity], Iterable[Mapping[str, str]]] = lambda *_: ()
+    taken: Callable[[Collection[str]], Awaitable[Mapping[Identity, Key]]] = _nothing_taken
+
+    @property
+    def namespace(self) -> str:
+        """The namespace of the planning resource."""
+        return self.resource.namespace
 
     async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
         """Return the rules for these grantees, apart from those that are being planned.
@@ -320,7 +336,7 @@ class ClusterRules:
         return frozenset(owned)
 
     async def find_managed(self, grantee: Grantee) -> ClaimSpec | None:
-        """Return the claim of the resource that has created or adopted a grantee and still manages it, or None.
+        """Return the claim of the resource that has created or adopted an object and still manages it, or None.
 
         An unverified proof counts only in its own namespace. A tenant could otherwise stop the grants of others.
         """
@@ -332,6 +348,30 @@ class ClusterRules:
             return None
         is_foreign = claim.holder.namespace != self.resource.namespace
         return None if is_foreign and claim.ownership.unverified else claim
+
+    async def find_managed_owner(self, claim: ClaimSpec) -> str:
+        """Return the owner of the object of a `find_managed` claim from its resource's status, or "" if it has none."""
+        with suppress(Forbidden, KindDisabled, ValueError):
+            holder = await self._read_holder(claim.holder.resource_key)
+            shown = (holder.status.get("showOutput") if holder else None) or {}
+            if datetime.fromisoformat(shown.get("created_on", "")) == claim.created_on:
+                return str(shown.get("owner", ""))
+        return ""
+
+    def list_known(self, name: TypedName) -> Iterator[KnownObject]:
+        """Yield the objects that the cached rules of the planning resource's namespace have recorded under a name."""
+        object_type, qualified = name
+        identity = Identity(self.account, namespace_class_of(object_type), qualified)
+        for owners in self.owners(self.namespace, identity):
+            if known := parse_known(owners).get(name):
+                yield known
+
+    async def find_taken(self, object_classes: Collection[str]) -> Mapping[Identity, Key]:
+        """Return the objects whose resources report ResourceAlreadyExists, each with that resource.
+
+        Only the planning resource's namespace counts. A tenant could otherwise stop the grants of others.
+        """
+        return await self.taken(object_classes)
 
     async def is_replaced(self, claim: ClaimSpec, created_on: datetime | None, reader: str | None) -> bool:
         """Return True if the grantee of a `find_managed` claim is gone, given the creation time under its name now.

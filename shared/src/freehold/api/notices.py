@@ -15,6 +15,7 @@ from freehold.base.text import truncate_middle
 NOTICE_REASONS = (
     Reason.OWNERSHIP_NOT_VERIFIED,
     Reason.RENAMED_EXTERNALLY,
+    Reason.CONFIRMATION_REQUIRED,
     Reason.NO_MATCH,
     Reason.VALUE_UNREADABLE,
     Reason.NOT_ALLOWED_BY_OWNER,

@@ -220,8 +220,8 @@ class Reason(StrEnum):
     """The change would lose data. Remedy: Revert it, or confirm it as the message describes, for example with
     `droppedColumns`."""
     CONFIRMATION_REQUIRED = "ConfirmationRequired"
-    """The change costs data or money, such as a full refresh or a failover. Remedy: Revert it, or set
-    `freehold.dev/confirm` to the token in the message."""
+    """The change costs data or money, such as a failover, or a grant names an object that was replaced by one with
+    another owner. Remedy: Revert it, or set `freehold.dev/confirm` to the token in the message."""
     VALIDATION_FAILED = "ValidationFailed"
     """The manifest is invalid. Remedy: Correct the field named in the message."""
     DELETE_BLOCKED = "DeleteBlocked"

@@ -547,6 +547,10 @@ class AttachmentRecord(LifecycleRecord):
     """For the ownership of all objects, the creation times of those that have had the owner, in Unix milliseconds and
     separated by spaces. The key is a hash of the owner. Such an object is not transferred again.
     """
+    owners: dict[str, str] | None = None
+    """For ownership, the created_on time and the owner of the new owner and of the containers, by keys such as
+    ROLE "R". Another object under such a name needs the same owner, or a confirmation.
+    """
 
     @property
     def last_id(self) -> str | None:
@@ -560,8 +564,8 @@ class AttachmentRecord(LifecycleRecord):
         return super().unfinished or is_replacing_value
 
     def for_marker(self) -> Self:
-        """Omit the known values, which change twice with each update, and the times of the owned objects."""
-        return self.model_copy(update={"known_values": None, "owned": None})
+        """Omit the known values, which change twice with each update, and the times of other objects."""
+        return self.model_copy(update={"known_values": None, "owned": None, "owners": None})
 
     def named_objects(self, identity: Identity) -> list[Identity]:
         """Return the objects that the attached values name, each after its database and schema.
@@ -583,7 +587,7 @@ class AttachmentRecord(LifecycleRecord):
 
         If an attached policy is renamed, Snowflake shows the new name. That must not look like an external change.
         """
-        changes = {}
+        changes: dict[str, object] = {"owners": _rename_keys(self.owners, identity.account, rename)}
         for field_name, proof_or_attempt in (("proof", self.proof), ("create_attempt", self.create_attempt)):
             if proof_or_attempt and proof_or_attempt.value_hashes:
                 renamed = [_rename_object_in_value(identity, value, rename) for value in proof_or_attempt.value_hashes]
@@ -620,6 +624,13 @@ def _rename_object_in_value(identity: Identity, value_hash: str, rename: Callabl
     part_count = len(old_name.parts) if isinstance(old_name, Name) else 0
     new_name = qualified(rename(named).parts[-part_count:])
     return f"{value_digest} {object_type} {new_name}"
+
+
+def _rename_keys(
+    values: Mapping[str, str] | None, account: str, rename: Callable[[Identity], Identity]
+) -> dict[str, str] | None:
+    """Return a mapping whose keys are types and names, such as `ROLE "R"`, with the names after a rename."""
+    return {rename(Identity.parse(account, "", key)).fqn: value for key, value in (values or {}).items()} or None
 
 
 class GrantRecord(OwningRecord):
@@ -672,6 +683,10 @@ class GrantRecord(OwningRecord):
     created_on: dict[str, str] | None = None
     """The created_on times of the grantee and of the matching objects, separated by spaces. A key is a type and a
     quoted name, such as TABLE "DB"."S"."*" or ROLE "R".
+    """
+    owners: dict[str, str] | None = None
+    """The created_on time and the owner of each database, schema, role and user that the entry names, by keys such as
+    ROLE "R". Another object under such a name needs the same owner, or a confirmation.
     """
     clones: dict[str, datetime] | None = None
     """Times at which the namespace began the clones that the entry was applied in, by keys such as DATABASE "DB". An
@@ -730,9 +745,8 @@ class GrantRecord(OwningRecord):
         clones = self._rename_clone_keys(renamed_rule, rename)
         first_fqn = self.moved_from or identity.fqn
         moved_from = None if first_fqn == renamed_rule.fqn else first_fqn
-        return self.model_copy(
-            update={"created_on": created_on or None, "moved_from": moved_from, "clones": clones or None}
-        )
+        changes = {"created_on": created_on or None, "moved_from": moved_from, "clones": clones or None}
+        return self.model_copy(update={**changes, "owners": _rename_keys(self.owners, identity.account, rename)})
 
     def _rename_created_on_keys(self, account: str, rename: Callable[[Identity], Identity]) -> dict[str, str]:
         """Return `created_on` with the new names as keys.

@@ -178,8 +178,11 @@ class ManagedReconciler(ResourceReconciler):
 
         The state in Snowflake can change without an event, so such failures keep the normal resync interval.
         """
-        if blocked.reason in POLLED or _is_waiting_attachment(ctx, blocked):
-            is_monitored = blocked.reason in CAUSED_BY_ACCOUNT and self._monitor_grants(ctx, has_failed=True)
+        # The other entries of a grant that waits for a confirmation proceed, and the old owner may take its name back.
+        is_waiting_grant = blocked.reason == Reason.CONFIRMATION_REQUIRED and KINDS[ctx.writer.resource.kind].is_grant
+        if blocked.reason in POLLED or is_waiting_grant or _is_waiting_attachment(ctx, blocked):
+            is_caused_by_account = blocked.reason in CAUSED_BY_ACCOUNT or is_waiting_grant
+            is_monitored = is_caused_by_account and self._monitor_grants(ctx, has_failed=True)
             return replace(self._history.next_resync(ctx.writer.resource), resync=not is_monitored)
         return super().requeue_stalled(ctx, blocked)
 

@@ -12,9 +12,10 @@ from typing import Protocol, TypeVar
 
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
-from freehold.base.identity import Binding, Name
+from freehold.base.identity import Binding, Identity, Name, namespace_class_of
 from freehold.base.large_inputs import CountBudget, Reserve, in_thread_if_many, in_turns
 from freehold.claims.model import ClaimSpec, ClonePeriod, Proof
+from freehold.kube.objects import Key
 from freehold.snowflake.client.reads.inherited_grants import has_inherited_grants
 from freehold.snowflake.grants import size
 from freehold.snowflake.grants.entries import Parts, Selector
@@ -22,6 +23,7 @@ from freehold.snowflake.grants.grant import CONTAINER_TYPES, ROLE_TYPES, Grant, 
 from freehold.snowflake.observer.dropped import filter_nonexistent
 from freehold.snowflake.observer.future_grants import OtherRules, find_limits
 from freehold.snowflake.observer.grant_listings import GrantListings, GrantReader, find_classes, read_grantable
+from freehold.snowflake.observer.known_names import Predecessors, find_unconfirmed, with_known_names
 from freehold.snowflake.observer.object_listings import ObjectListings
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants import dropped, instances, lockouts, reports
@@ -29,6 +31,7 @@ from freehold.snowflake.planner.grants.absence import find_absent, is_member_unl
 from freehold.snowflake.planner.grants.clones import format_clones, possible_clones, update_clones
 from freehold.snowflake.planner.grants.decision import Action, Decision, decide
 from freehold.snowflake.planner.grants.except_names import with_withheld
+from freehold.snowflake.planner.grants.known_names import Replacement
 from freehold.snowflake.planner.grants.listings import Account, GranteeGrants, GrantTo, ListingKey, Objects, TypedName
 from freehold.snowflake.planner.grants.needed_listings import listings_for, listings_to_follow, listings_with
 from freehold.snowflake.planner.grants.reports import FutureGrantLimits
@@ -52,7 +55,7 @@ async def no_reservation(_count: int) -> None:
     """Reserve nothing. This is the default for a caller that plans one resource at a time."""
 
 
-class Cluster(OtherRules, Protocol):
+class Cluster(OtherRules, Predecessors, Protocol):
     """The claims, resources and permissions that concern the rules of one resource."""
 
     async def list_rules(self, grantees: Collection[Grantee], *, only_bulk: bool) -> list[GrantRule]:
@@ -73,11 +76,11 @@ class Cluster(OtherRules, Protocol):
     async def find_refused(self, rule: GrantRule, objects: Objects) -> tuple[Parts, ...]:
         """Return the `refused` of a rule."""
 
-    async def find_managed(self, grantee: Grantee) -> ClaimSpec | None:
-        """Return the claim of a grantee that a resource manages, or None."""
+    async def find_taken(self, object_classes: Collection[str]) -> Mapping[Identity, Key]:
+        """Return the objects whose resources in the namespace report ResourceAlreadyExists, with those resources."""
 
     async def is_replaced(self, claim: ClaimSpec, created_on: datetime | None, reader: str | None) -> bool:
-        """Return True if that grantee is gone, given the creation time that role `reader` sees under its name now."""
+        """Return True if a managed grantee is gone, given the creation time that role `reader` sees for its name."""
 
     async def may_adopt(self) -> bool:
         """Return True if the ProviderConfig of the resource allows adoption to its namespace."""
@@ -164,6 +167,9 @@ class GrantPlanner:
         rules = await _compute(rules, account, partial(_with_withheld, rules, account))
         removed = [rule for rule in rules if not rule.declared]
         rules = [await _with_lockout_of_others(rule, removed, account, cluster) for rule in rules]
+        if forbidden is not None:
+            account = replace(account, named=await self._read_named(rules, account.objects))
+            rules = await with_known_names(rules, account, cluster)
         limits = await find_limits(self.reader, rules, account, forbidden, cluster)
         account = replace(account, skipped_futures=limits.skipped, futures=limits.futures)
         decisions = await _decide(rules, (), account, proof)
@@ -174,8 +180,9 @@ class GrantPlanner:
         if any(decision.conflicts for decision in decisions):
             rules = await self._with_right_to_adopt(rules, decisions, account, cluster)
             decisions = await _decide(rules, (), account, proof)
-        if replaced := await self._find_replaced_grantees(decisions, account.objects, cluster):
-            rules = [replace(rule, has_replaced_grantee=rule.declared and rule.grantee in replaced) for rule in rules]
+        checked = await self._with_foreign_objects(rules, decisions, account, cluster)
+        if checked != rules:
+            rules = checked
             decisions = await _decide(rules, (), account, proof)
         if contested := await _compute(rules, account, partial(_find_contested, decisions)):
             # A proof precedes its GRANT, so the claims are read after the grants.
@@ -258,6 +265,53 @@ class GrantPlanner:
         nonexistent = await filter_nonexistent(self.reader.observer, set[TypedName]().union(*candidates.values()))
         proved = {rule: frozenset(names & nonexistent) for rule, names in candidates.items()}
         return [replace(rule, dropped=proved[rule]) if proved.get(rule) else rule for rule in rules]
+
+    async def _read_named(self, rules: Sequence[GrantRule], objects: Objects) -> Objects:
+        """Return `Account.named`. Only the containers of exactly named objects are not among the listed `objects`."""
+        names = {name for rule in rules if rule.declared for name in rule.covered_names}
+        unread = [
+            (object_type, name)
+            for object_type, name in names
+            if objects.key_of(object_type, name.parts) not in objects.listings
+        ]
+        added = await self.listings.read_named(self.reader.observer, unread, self.not_before)
+        return Objects({**objects.listings, **added.listings})
+
+    async def _with_foreign_objects(
+        self, rules: Sequence[GrantRule], decisions: Sequence[Decision], account: Account, cluster: Cluster
+    ) -> list[GrantRule]:
+        """Return the rules with the results of the checks before a GRANT. A rule that passes them is unchanged."""
+        granting = {rule: decision for rule, decision in zip(rules, decisions, strict=True) if _has_grant(decision)}
+        unconfirmed = await self._find_just_replaced([rule for rule in granting if rule.is_applied], cluster)
+        replaced = await self._find_replaced_grantees(decisions, account.objects, cluster)
+        types = {selector.type for rule in granting for selector in rule.selectors}
+        types.update(object_type for rule in granting for object_type, _ in rule.covered_names)
+        taken = await cluster.find_taken(set(map(namespace_class_of, types)))
+        checked = []
+        for rule in rules:
+            updated = rule
+            if taken and rule in granting:
+                updated = await _compute([rule], account, partial(_with_taken, rule, granting[rule], taken))
+            if unconfirmed.get(rule):
+                updated = replace(updated, unconfirmed=unconfirmed[rule])
+            if rule.declared and rule.grantee in replaced:
+                updated = replace(updated, has_replaced_grantee=True)
+            checked.append(updated)
+        return checked
+
+    async def _find_just_replaced(
+        self, rules: Sequence[GrantRule], cluster: Cluster
+    ) -> dict[GrantRule, tuple[Replacement, ...]]:
+        """Return the `unconfirmed` of applied rules that lack grants, from listings that are newer than the grants.
+
+        In a listing from before a role was replaced, the missing grants of the new role look revoked by hand. A later
+        round of the same reconcile needs no such check, and neither does a dry run.
+        """
+        observer = self.reader.observer
+        if self.reader.confirms or observer.snowflake.is_dry_run:
+            return {}
+        live = await self.listings.read_named(observer, {name for rule in rules for name in rule.known}, math.inf)
+        return {rule: await find_unconfirmed(rule.known, live, rule.confirmed, cluster) for rule in rules}
 
     async def _find_replaced_grantees(
         self, decisions: Sequence[Decision], objects: Objects, cluster: Cluster
@@ -613,8 +667,27 @@ async def find_replaced_grantees(
 
 
 def _lacks_grant(decision: Decision) -> bool:
-    """Return True if a decision has a GRANT, or a lock-out for which a token would be offered."""
-    return bool(decision.lockout) or any(step.action.is_grant for step in decision.steps)
+    """Return True if a decision has a GRANT, or a lock-out or a replacement for which a token would be offered."""
+    return bool(decision.lockout) or decision.waits or _has_grant(decision)
+
+
+def _has_grant(decision: Decision) -> bool:
+    return any(step.action.is_grant for step in decision.steps)
+
+
+def _with_taken(rule: GrantRule, decision: Decision, taken: Mapping[Identity, Key]) -> GrantRule:
+    """Return a rule with the `taken` objects that its GRANTs are to, on or in. Mere matches are withheld."""
+    names = rule.covered_names
+    reached = {(namespace_class_of(object_type), name.parts) for object_type, name in names}
+    for grant in (step.grant for step in decision.steps if step.action.is_grant and step.grant.parts):
+        own_class = CONTAINER_TYPES[len(grant.parts)] if grant.future else namespace_class_of(grant.type)
+        reached.add((own_class, grant.parts))
+        reached.update((CONTAINER_TYPES[depth], grant.parts[:depth]) for depth in range(1, len(grant.parts)))
+    own = {identity: key for identity, key in taken.items() if (identity.namespace_class, identity.parts) in reached}
+    if not own:
+        return rule
+    exact = {rule.prefix, *(name.parts for _, name in names)}
+    return replace(rule, taken=own, withheld=rule.withheld | ({identity.parts for identity in own} - exact))
 
 
 def _needs_first_inherited_grant(rule: GrantRule, account: Account) -> bool:

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Collection, Hashable, Iterable,
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
+from sys import intern
 from typing import Generic, TypeVar
 
 from freehold.base import sql
@@ -27,15 +28,15 @@ from freehold.snowflake.client.errors import (
 )
 from freehold.snowflake.client.reads.show_cache import SHOW_ROW_LIMIT
 from freehold.snowflake.grants.entries import Parts
-from freehold.snowflake.grants.grant import container_part, depth_of
+from freehold.snowflake.grants.grant import CONTAINER_TYPES, container_part, depth_of
 from freehold.snowflake.grants.levels import SUBTYPES
 from freehold.snowflake.grants.object_scope import ObjectScope, compact_row, subtypes_of
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.common.inherited_parameters import is_catalog_linked
-from freehold.snowflake.model.observation import Row
+from freehold.snowflake.model.observation import Row, normalize_type
 from freehold.snowflake.observer.observer import Observer
 from freehold.snowflake.planner.grants.instances import Recorded
-from freehold.snowflake.planner.grants.listings import Listing, ListingKey, milliseconds
+from freehold.snowflake.planner.grants.listings import Listing, ListingKey, Objects, TypedName, milliseconds
 from freehold.snowflake.sql.securables import LISTED_TYPES
 
 T = TypeVar("T")
@@ -49,6 +50,8 @@ _CUT_SECONDS = 6 * 3600.0
 _MAX_TRACKED = 4096
 _MIN_REQUESTS = {1: 8, 2: 3}
 """The number of databases, and of schemas, from which one listing of their parent is cheaper than one for each."""
+_MIN_NAMES = 3
+"""The number of databases or schemas from which their listing is cheaper than a query for each."""
 _SCHEMAS_PER_REQUEST = 50
 """A listing of a database may cover this many schemas for each one that is needed. It has the rows of all of them."""
 
@@ -149,6 +152,7 @@ class ObjectListings:
 
     _single: SharedReads[Listing] = field(default_factory=SharedReads)
     _split: SharedReads[Mapping[Parts, Listing] | None] = field(default_factory=SharedReads)
+    _named: SharedReads[Sequence[Row]] = field(default_factory=SharedReads)
     _dropped: SharedReads[_History] = field(default_factory=SharedReads)
     _demand: Demand = field(default_factory=Demand)
     _cut: _CutListings = field(default_factory=_CutListings)
@@ -171,6 +175,35 @@ class ObjectListings:
             key: listings[key] if key in listings else listings[_base_key(key)].of_subtype(key[0])
             for key in sorted(keys)
         }
+
+    async def read_named(self, observer: Observer, names: Iterable[TypedName], not_before: float) -> Objects:
+        """Return listings that show whether some objects exist. They may lack any other database or schema.
+
+        A grant on one table must not cause a listing of 1,200 schemas, unless several requests share it.
+        """
+        not_before = min(not_before, monotonic())
+        wanted = defaultdict[ListingKey, set[str]](set)
+        for object_type, name in names:
+            wanted[object_type, name.parts[:-1]].add(name.parts[-1])
+
+        async def read_one(key: ListingKey) -> Listing:
+            own = sorted(wanted[key])
+            is_container = key[0] in CONTAINER_TYPES
+            if not is_container or self._demand.is_high((observer.view, "named", key), own, not_before, _MIN_NAMES):
+                return (await self.read(observer, [key], not_before, required=()))[key]
+            rows: list[Row] = []
+            try:
+                for name in own:
+                    read_like = partial(_read_like, observer, *key, name)
+                    rows += await self._named.get((observer.view, key, name), not_before, read_like)
+            except SnowflakeError as error:
+                if not is_unusable(error):
+                    raise
+                return Listing(complete=error.error_class is ErrorClass.MISSING)
+            return parse_listing(*key, rows)
+
+        keys = sorted(wanted)
+        return Objects(dict(zip(keys, await run_concurrently([partial(read_one, key) for key in keys]), strict=True)))
 
     def _find_uncounted(self, observer: Observer, keys: Collection[ListingKey]) -> set[ListingKey]:
         """Return the listings of schemas to read first, because their number decides how their contents are listed.
@@ -364,6 +397,13 @@ async def _read(observer: Observer, object_type: str, container: Parts, cut: _Cu
     return parse_listing(object_type, (), await read_complete(observer, sql.keywords(f"SHOW {securable.plural}")))
 
 
+async def _read_like(observer: Observer, object_type: str, container: Parts, name: str) -> Sequence[Row]:
+    """Return the rows of the databases or schemas whose names resemble one."""
+    if container:
+        return await observer.query(ObjectScope(LISTED_TYPES[object_type], container).query(like=name))
+    return await observer.query(sql.sql("SHOW DATABASES LIKE {pattern}", pattern=sql.like(name)))
+
+
 def parse_listing(object_type: str, container: Parts, rows: Iterable[Row]) -> Listing:
     """Return the listing for the rows of all objects that are directly in a container, or in the account."""
     if container:
@@ -438,7 +478,14 @@ def _listing(rows: Mapping[Name, Row], selectable: Iterable[Name]) -> Listing:
         or row.get("kind") in ("IMPORTED DATABASE", "APPLICATION")
     )
     created = {name: at for name, row in rows.items() if isinstance(at := row.get("created_on"), datetime)}
-    return Listing(objects, frozenset(rows) - objects, frozenset(flagged), created)
+    owners = {name: _owner_of(row) for name, row in rows.items() if not name.parts[2:] and row.get("owner")}
+    return Listing(objects, frozenset(rows) - objects, frozenset(flagged), created, owners)
+
+
+def _owner_of(row: Row) -> str:
+    """Return the owner in a row, with its type unless it is an account role. A database role may have the same name."""
+    owner_type = normalize_type(row.get("owner_role_type") or "ROLE")
+    return intern(str(row["owner"]) if owner_type == "ROLE" else f"{owner_type.lower()} {row['owner']}")
 
 
 def _is_own_database(row: Row) -> bool:

@@ -89,8 +89,11 @@ class EntryBuilder:
             if entry.resource not in self._state.denied:
                 entry = replace(entry, edited=self._is_edited(entry), is_old_denial=self._is_old_denial(entry))
                 entry = self._with_cause_of_denial(entry, declared.get(entry.resource), failed)
+                entry = self._with_token_place(entry, declared.get(entry.resource))
             is_read = entry.resource not in self._reconciler.unreadable_by
-            if entry.external_change and is_read and (unsent := _find_unsent_edits(entry)):
+            # An edit of a grant is denied if it has to wait.
+            may_wait = entry.external_change and is_read and not KINDS[entry.resource.kind].is_grant_rule
+            if may_wait and (unsent := _find_unsent_edits(entry)):
                 message = f"{entry.resource}: the change of {format_names(unsent)} may wait, and is not judged"
                 self._state.unknowns.append(Unknown(message))
             finished.append(with_revocations(entry))
@@ -309,6 +312,15 @@ class EntryBuilder:
         if outcome.blocked is None:
             return entry.resource not in self._naming_removed or not is_current(stored, SYNCED)
         return any(condition.reason == outcome.blocked.reason for condition in get_conditions(stored))
+
+    def _with_token_place(self, entry: PlanEntry, manifest: Mapping[str, Any] | None) -> PlanEntry:
+        """Say where a platform file takes the token of a grant that waits. A denial says so itself."""
+        outcome = self._outcomes.get(entry.resource)
+        tokens = outcome.blocked.offered_tokens if outcome and outcome.blocked else ()
+        is_waiting_grant = entry.external_change and KINDS[entry.resource.kind].is_grant
+        if not (is_waiting_grant and tokens and manifest and is_generated(manifest)):
+            return entry
+        return replace(entry, external_change=f"{entry.external_change} {_format_token_place(manifest, tokens[0])}")
 
     def _with_cause_of_denial(
         self, entry: PlanEntry, manifest: Mapping[str, Any] | None, failed: Collection[Key]

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from freehold.api.blocked import Blocked
 from freehold.api.reasons import Reason
 from freehold.base.text import format_names
 from freehold.kube.conditions import STALLED, get_conditions
@@ -22,7 +23,7 @@ from freehold_cli.library.dry_run.client import Recorded
 from freehold_cli.library.dry_run.not_shown import may_reset_unnoticed
 from freehold_cli.library.dry_run.reconciler import Event, Outcome
 from freehold_cli.library.planning.output import TAKES_OVER, ObjectFieldDiff, PlanAction, PlanEntry
-from freehold_controllers.common.status import UNDECLARED_GRANTS
+from freehold_controllers.common.status import DRIFT_DETECTED, UNDECLARED_GRANTS
 
 SQL_BODIES_WARNING = (
     "SQL bodies are not rewritten; update the views, routines, tasks, pipes and policies that use the old name"
@@ -34,6 +35,12 @@ _POSTPONING = (Reason.RECONCILE_PAUSED, Reason.TRANSFER_PENDING)
 _OUTCOME_EVENTS = (Reason.RELEASED, Reason.CLAIM_TRANSFERRED)
 """The Events that say what becomes of an object for which no statement is sent."""
 _NOTE_EVENTS = (Reason.DANGLING_REFERENCE, Reason.OWNER_MISMATCH, Reason.LISTING_INCOMPLETE)
+
+
+def _is_external_change(blocked: Blocked) -> bool:
+    """Return True if only a change outside Freehold blocks a resource, such as a role that a team has replaced."""
+    awaits_confirmation = blocked.reason == Reason.CONFIRMATION_REQUIRED and blocked.condition == DRIFT_DETECTED
+    return awaits_confirmation or blocked.reason == Reason.CHANGED_EXTERNALLY
 
 
 def _format_event(event: Event) -> str:
@@ -111,8 +118,8 @@ class Reconciled:
         """
         blocked = self.outcome.blocked
         updates = [effect.update for effect in self.recorded.effects if isinstance(effect, Altered)]
-        if blocked and blocked.reason == Reason.CHANGED_EXTERNALLY:
-            kept = blocked.message
+        if blocked and _is_external_change(blocked):
+            kept = blocked.message if blocked.reason == Reason.CHANGED_EXTERNALLY else self.outcome.problem
         else:
             kept = describe_external_changes(left for update in updates for left in update.left)
         reasons = {condition.reason for condition in get_conditions(self.stored)} if self.stored else set()
@@ -161,7 +168,7 @@ class Reconciled:
         """
         blocked = self.outcome.blocked
         is_paused_deletion = self.pause is not None and self.resource.deleting
-        if blocked and blocked.reason not in (*_POSTPONING, Reason.CHANGED_EXTERNALLY) and not is_paused_deletion:
+        if blocked and not (blocked.reason in _POSTPONING or _is_external_change(blocked) or is_paused_deletion):
             return PlanAction.DENY
         if self.recorded.statements:
             return self._action_with_statements()

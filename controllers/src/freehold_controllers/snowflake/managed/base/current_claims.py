@@ -8,7 +8,7 @@ it therefore has all claims that existed before that write. Without this proof, 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from freehold.base.identity import Identity, Name
@@ -105,6 +105,16 @@ class CurrentClaims:
         """Return the cached claims on the grants to the grantee of `grant` that name an object."""
         to_grantee = self.index.select_by_grantee(grant, bulk_only=False) or ()
         return self._cached_specs(self.index.naming(to_grantee, name))
+
+    def owners(self, namespace: str, named: Identity) -> Iterator[Mapping[str, str]]:
+        """Yield the recorded owners in the cached claims on the grants of a namespace that name an object."""
+        for name, follower in self.index.followers_of(named).items():
+            if follower.released or follower.holder.namespace != namespace:
+                continue
+            claim = self.cache.store.get(("", name))
+            record = (claim.spec.get("grant") or claim.spec.get("attachment") if claim else None) or {}
+            if "owners" in record and not record.get("revoked"):
+                yield record["owners"]
 
     def _cached_specs(self, names: Iterable[str]) -> list[ClaimSpec]:
         cached = (self.cache.store.get(("", name)) for name in names)

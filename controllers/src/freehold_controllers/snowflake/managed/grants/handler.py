@@ -34,7 +34,7 @@ from freehold.snowflake.planner.grants.decision import Action, Decision, Step
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.planner.state import InSync
 from freehold_controllers.common.errors import ReconcileError, raise_if_blocked
-from freehold_controllers.common.status import reconcile_request
+from freehold_controllers.common.status import DRIFT_DETECTED, reconcile_request
 from freehold_controllers.snowflake.managed.base import consent, watched_roles
 from freehold_controllers.snowflake.managed.base.claims import HeldClaims, acquire_claims
 from freehold_controllers.snowflake.managed.base.client import ExternalClient
@@ -52,11 +52,14 @@ from freehold_controllers.snowflake.managed.grants.dropped_objects import report
 from freehold_controllers.snowflake.managed.grants.future_grants import report_overriding_schemas
 from freehold_controllers.snowflake.managed.grants.grantee_locks import lock_contested_grantees
 from freehold_controllers.snowflake.managed.grants.removed_rules import MAX_WAIT, RuleRemoval
+from freehold_controllers.snowflake.managed.grants.replacements import check_confirmed
 from freehold_controllers.snowflake.managed.grants.rules import UNLISTED_ATTEMPTS, ClaimedRule, RuleSet
 from freehold_controllers.snowflake.managed.grants.unclaimed_rules import find_unclaimed_rules
 from freehold_controllers.snowflake.managed.grants.unowned_objects import (
+    find_taken,
     find_waiting_rules,
     is_moved_entry,
+    wait_for_taken,
     watch_object,
     without_moved_entries,
 )
@@ -306,7 +309,29 @@ class ResourceRules:
         await self._report_notices(plan, rule_set)
         self._report_pending_revokes()
         problems = await plan.compute(lambda: list(self._find_problems(plan, rule_set)))
-        return await self._conclude(plan, [*problems, *self.blocked_removals.values()])
+        problems += self.blocked_removals.values()
+        self.failures = [*self.failures, *wait_for_taken(self.ctx.deps, (decision.rule for decision in plan.decisions))]
+        problems += await self._check_replacements(plan, rule_set, has_other_problem=bool(problems or self.failures))
+        return await self._conclude(plan, problems)
+
+    async def _check_replacements(
+        self, plan: GrantPlan, rule_set: RuleSet, *, has_other_problem: bool
+    ) -> list[Blocked]:
+        """Ask to confirm the objects that have taken known names. Beside another problem, that is only a notice.
+
+        A plan passes while only rules wait that were in effect, so that this must not hide a misspelled name.
+        """
+        if self.prepared is None:
+            return []
+        waiting = [decision for decision in plan.decisions if decision.waits and decision.rule.unconfirmed]
+        replacements = {replacement for decision in waiting for replacement in decision.rule.unconfirmed}
+        blocked = await check_confirmed(self.prepared, rule_set.cluster, replacements)
+        notice = blocked.message if blocked and has_other_problem else ""
+        self.ctx.writer.report_notice(Reason.CONFIRMATION_REQUIRED, notice)
+        if blocked is None or has_other_problem:
+            return []
+        is_edit = any(not decision.record.applied for decision in waiting)
+        return [blocked if is_edit else replace(blocked, condition=DRIFT_DETECTED)]
 
     async def _report_undeclared(self, plan: GrantPlan, rule_set: RuleSet) -> None:
         """Report the undeclared grants of a role that no resource manages, also while an entry fails."""
@@ -354,6 +379,8 @@ class ResourceRules:
             deps.current_claims.naming,
             deps.claim_index.bulk_bindings_in,
             partial(is_moved_entry, deps),
+            deps.current_claims.owners,
+            partial(find_taken, self.prepared),
         )
         # The members and the privileges share the listing of the roles, even if no earlier one is acceptable.
         return RuleSet(deps, managed, self.rules, cluster, min(self.ctx.not_before, monotonic()), reserve)

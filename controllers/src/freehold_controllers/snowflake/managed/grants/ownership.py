@@ -60,6 +60,7 @@ from freehold_controllers.snowflake.managed.base.slices import OWNERSHIP_BATCH
 from freehold_controllers.snowflake.managed.base.status import ObjectResult, warn_owner_mismatch
 from freehold_controllers.snowflake.managed.grants.dropped_objects import find_dropped_of_ownership, report_dropped
 from freehold_controllers.snowflake.managed.grants.future_grants import report_overriding_schemas
+from freehold_controllers.snowflake.managed.grants.replacements import OwnershipNames
 from freehold_controllers.snowflake.managed.grants.unowned_objects import check_grantees_owned
 from freehold_controllers.snowflake.managed.objects.converge import ConvergeObject
 from freehold_controllers.snowflake.managed.objects.handler import ObjectHandler, Operation
@@ -203,10 +204,12 @@ class OwnershipHandler(ObjectHandler):
         grantees = [Grantee.role(owner.name) for owner in owners]
         await check_grantees_owned(prepared, grantees)
         # The transfers of a batch share one listing of the roles.
-        check_owner = partial(_check_owners_not_replaced, prepared, grantees, min(ctx.not_before, monotonic()))
+        not_before = min(ctx.not_before, monotonic())
         # The claim on all objects only keeps a second resource from declaring the same.
         handles = [handle for handle in claimed.handles if not parse_bulk_ownership(handle.spec.identity.identity.name)]
         on_all_objects = next((handle for handle in claimed.handles if handle not in handles), None)
+        names = OwnershipNames(prepared, on_all_objects or handles[0], grantees)
+        check_owner = partial(_check_owners_not_replaced, prepared, grantees, not_before, names)
         takes_from_others = on_all_objects is not None and _may_adopt(prepared)
         transfers = [
             _ConvergeOwnership(ctx, claimed, handle, check_owner, takes_from_others=takes_from_others)
@@ -221,6 +224,7 @@ class OwnershipHandler(ObjectHandler):
             finally:
                 if on_all_objects:
                     await self._record_owned(on_all_objects, transfers)
+            await names.record(not_before)
             if on_all_objects:
                 # The objects of a batch differ each time, so only their drift is reported.
                 drifted = [result for result in results if result and isinstance(result.decision, ReportDrift)]
@@ -244,11 +248,19 @@ class OwnershipHandler(ObjectHandler):
 
 
 async def _check_owners_not_replaced(
-    prepared: PreparedResource, owners: Sequence[Grantee], not_before: float, client: ExternalClient
+    prepared: PreparedResource,
+    owners: Sequence[Grantee],
+    not_before: float,
+    names: OwnershipNames,
+    client: ExternalClient,
 ) -> None:
-    """Raise `ReconcileError` if a declared owner is not the role that Freehold manages under its name."""
+    """Raise `ReconcileError` if a declared owner is not the role that Freehold manages under its name.
+
+    Also raise it if another object with another owner has the name of that role, or of a container.
+    """
     for owner in owners:
         await check_not_replaced(prepared, client, owner, not_before)
+    await names.check()
 
 
 def _may_adopt(prepared: PreparedResource) -> bool:

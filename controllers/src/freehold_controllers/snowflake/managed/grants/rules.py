@@ -371,8 +371,10 @@ class RuleSet:
         if claimed.handle is None or not (about_to_send or rule.declared):
             return
         if record.proof is None:
-            if record.names_dropped_object != rule.record.names_dropped_object:
-                await claimed.handle.update_record(GrantRecord, names_dropped_object=record.names_dropped_object)
+            # The rule that this one replaces may be released before this one gets its proof.
+            names = {"names_dropped_object": record.names_dropped_object, "owners": record.owners}
+            if any(value != getattr(claimed.current.record, field) for field, value in names.items()):
+                await claimed.handle.update_record(GrantRecord, **names)
             return
         # Nothing runs until `_send`. If another claim cannot be written before then, a removal must not wait for these.
         for statement_type in about_to_send - self.in_flight[rule.binding]:
@@ -384,7 +386,7 @@ class RuleSet:
         may_own_grants = decision.selection.grants or record.applied or record.unlisted or pending
         if not may_own_grants and self._was_every_step_rejected(decision):
             # Write no proof. The object may still appear with grants of others, which the rule must not own.
-            await claimed.handle.update(grant=GrantRecord(ineffective=ineffective))
+            await claimed.handle.update(grant=GrantRecord(ineffective=ineffective, owners=rule.record.owners))
             return
         if decision.adopted:
             # An adoption may send no statement, and so would miss the check that precedes each write.
@@ -569,7 +571,9 @@ def _may_be_misled_by_rename(decision: Decision) -> bool:
     selection = decision.selection
     found_unexpected_grants = decision.conflicts or decision.adopted
     lacks_grants = decision.restored or decision.drifted or decision.lockout
-    lost_objects = decision.absent or decision.unmatched or selection.trace.renamed or selection.departed
+    lost_objects = (
+        decision.absent or decision.waits or decision.unmatched or selection.trace.renamed or selection.departed
+    )
     # Under its new name, an object in `except` would match the pattern.
     may_grant_exception = decision.steps and any(selector.excluded for selector in rule.selectors)
     return bool(found_unexpected_grants or lacks_grants or lost_objects or may_grant_exception or not rule.declared)

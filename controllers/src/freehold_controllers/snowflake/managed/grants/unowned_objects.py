@@ -7,7 +7,7 @@ object's claim has a proof.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import timedelta
 
 from freehold.admission.grant_rules import rule_of
@@ -19,7 +19,7 @@ from freehold.base.text import format_time
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, GrantRecord
 from freehold.claims.renames import NameChange, requested_identity, with_containers
-from freehold.kube.conditions import is_applied
+from freehold.kube.conditions import get_conditions, is_applied
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.grant import Grantee
 from freehold.snowflake.kinds.all_kinds import KINDS, object_identity
@@ -29,6 +29,7 @@ from freehold.snowflake.planner.grants.rule import GrantRule, is_removed_from_sp
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_controllers.common.claim_handle import ClaimHandle
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.common.status import SYNCED
 from freehold_controllers.snowflake.managed.base.context import Dependencies
 from freehold_controllers.snowflake.managed.base.prepare import PreparedResource
 
@@ -95,6 +96,33 @@ async def _await_edit(
     )
     remedy = "Remove the name from the spec before then, unless the grant is meant for the existing object."
     return ReconcileError.waiting(Reason.DEPENDENCY_NOT_READY, message, retry_after=remaining, remedy=remedy)
+
+
+async def find_taken(prepared: PreparedResource | None, object_classes: Collection[str]) -> dict[Identity, Key]:
+    """Return the objects whose resources in the namespace report ResourceAlreadyExists, each with that resource.
+
+    Even an applied rule grants nothing on them. Without `prepared`, rules are only removed.
+    """
+    if prepared is None:
+        return {}
+    deps = prepared.deps
+    taken = {}
+    for unready in _find_unready(deps, prepared.managed.key.namespace, object_classes):
+        if all(synced.reason != Reason.RESOURCE_ALREADY_EXISTS for synced in get_conditions(unready, SYNCED)):
+            continue
+        for identity in await _declared_by(deps, unready):
+            if identity.account == prepared.login.account.key and not await _is_owned(prepared, identity):
+                taken[identity] = unready.key
+    return taken
+
+
+def wait_for_taken(deps: Dependencies, rules: Iterable[GrantRule]) -> Iterator[ReconcileError]:
+    """Yield the wait of each rule that withholds a grant because of `find_taken`, and track the awaited resources."""
+    for rule in rules:
+        for identity, declaring in sorted(rule.taken.items()):
+            deps.tracker.track(rule.holder, declaring)
+            is_grantee = (identity.namespace_class, identity.parts) == rule.grantee
+            yield _waiting_for(identity, declaring, "to" if is_grantee else "on")
 
 
 async def check_grantees_owned(prepared: PreparedResource, grantees: Collection[Grantee]) -> None:

@@ -94,7 +94,8 @@ class _Comparison:
             result.changed.add(key)
             return
         roles = [role for role, members in current.members.items() if members != before.members.get(role)]
-        if roles and not (state.is_settled and await self.reader.are_members_in_sync(key, roles)):
+        may_be_in_sync = state.is_settled and before.member_owners in ("", current.member_owners)
+        if roles and not (may_be_in_sync and await self.reader.are_members_in_sync(key, roles)):
             if not self.reader.concerns_only_members(key, roles):
                 result.changed.add(key)
                 return
@@ -129,7 +130,7 @@ class GrantMonitor:
         if state.has_updated:
             monitored.signals = None
         elif state.has_changed_grants and monitored.signals:
-            monitored.signals = replace(monitored.signals, members={})
+            monitored.signals = replace(monitored.signals, members={}, member_owners="")
 
     def record_grants_read(self, keys: Iterable[Key], since: float) -> None:
         """Record that the resync of the monotonic time `since` has compared or enqueued some resources."""

@@ -59,10 +59,12 @@ class Signals:
         objects: Changes with the objects that it names or matches. For a role, it changes with the role itself,
             and for a credential with its user and its Secret.
         members: For each role that it grants, or that it is, a hash that changes with the members.
+        member_owners: Changes with the owners of the members that it declares. It is empty if that is unknown.
     """
 
     objects: str
     members: Mapping[Parts, str]
+    member_owners: str = ""
 
 
 @dataclass(slots=True)
@@ -117,7 +119,7 @@ class SignalReader:
             counters = _format_member_counters(await self._read_role_row(role) or {})
             members[role] = f"{counters}/{watched.hash_members(role, objects)}"
         objects_hash = await in_thread_if_many(watched.estimate_count(objects), partial(watched.hash_objects, objects))
-        return Signals(objects_hash, members)
+        return Signals(objects_hash, members, watched.hash_member_owners(objects))
 
     async def _read_role_row(self, role: Parts) -> Row | None:
         """Return the row of a role, which is empty if the role is not listed. Return None if that is unknown."""

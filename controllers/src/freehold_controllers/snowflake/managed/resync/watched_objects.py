@@ -113,6 +113,12 @@ class WatchedObjects:
         """Return the same kind of hash for the users and roles to which the resource grants a role."""
         return _hash_creation_times(self._members_of(role), objects)
 
+    def hash_member_owners(self, objects: Objects) -> str:
+        """Return a hash of the owners of all members. A transfer changes no grant, but the rules must record it."""
+        members = {member for role in self.memberships for member in self._members_of(role)}
+        owners = ((name, objects.listing_of(object_type, name.parts).owners.get(name)) for object_type, name in members)
+        return digest("\n".join(sorted(f"{name} {owner}" for name, owner in owners)))
+
     def _members_of(self, role: Parts) -> Iterator[TypedName]:
         for rule in self.memberships[role]:
             if rule.grantee.type in FOLLOWED_TYPES:
@@ -135,10 +141,15 @@ def _schemas_with_exceptions(selector: Selector) -> Iterator[Parts]:
 
 
 def _hash_creation_times(names: Iterable[TypedName], objects: Objects) -> str:
-    """Return a hash of which objects are listed, and of their times. SHOW USERS hides the times of some users."""
+    """Return a hash of which objects are listed, and of their times and owners. SHOW USERS may hide those.
+
+    A transfer must be recorded before the new owner replaces the object, or the replacement would need a confirmation.
+    """
     lines = []
     for object_type, name in names:
         listing = objects.listing_of(object_type, name.parts)
         created_on = timestamp_of(listing.created.get(name))
-        lines.append(repr((object_type, name.parts, name.arguments, name in listing, created_on)))
+        lines.append(
+            repr((object_type, name.parts, name.arguments, name in listing, created_on, listing.owners.get(name)))
+        )
     return digest("\n".join(sorted(lines)))

@@ -33,6 +33,13 @@ grants nothing on or in a new name with as many parts, and gives up no match tha
 **A replaced grantee** gets nothing. If Freehold manages user DBT, and someone drops it and creates another DBT, that
 one counts as absent.
 
+**Another object under a known name** (`known_names.py`) must have the owner of its predecessor, unless the namespace
+manages it or a token confirms it. Otherwise the rule grants nothing. It still gets its proof and keeps its grants, so
+that the rule which it replaces neither waits nor revokes them.
+
+**An object whose resource reports ResourceAlreadyExists** gets nothing from the rules of that namespace. A pattern
+leaves it out.
+
 **An existing grant is adopted** (`_try_to_add_proof`) by a new rule that selects it, if the namespace may adopt or owns
 the granted role or object, and the spec does not have `adoptionPolicy: fail-if-exists`. Owning the grantee is not
 enough. Any other existing grant is a *conflict*, and the whole rule is not applied. A grant needs no adoption if it
@@ -94,7 +101,7 @@ from freehold.claims.model import GrantRecord, Proof
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
 from freehold.snowflake.grants.expiration import has_passed, is_later, longest
 from freehold.snowflake.grants.grant import Grant, Grantee, depth_of
-from freehold.snowflake.planner.grants import except_names, instances, lockouts, temporary
+from freehold.snowflake.planner.grants import except_names, instances, known_names, lockouts, temporary
 from freehold.snowflake.planner.grants.absence import Absent, absent_grantee, find_absent, is_member_unlisted
 from freehold.snowflake.planner.grants.clones import precedes_clone
 from freehold.snowflake.planner.grants.instances import Recorded
@@ -214,6 +221,11 @@ class Decision:
         return self.rule.dropped if self.absent and not self.absent.is_replaced else frozenset()
 
     @property
+    def waits(self) -> bool:
+        """True if the rule grants nothing only because an object that it names may be somebody else's."""
+        return self.rule.names_foreign_object and not (self.absent or self.selection.has_ended)
+
+    @property
     def has_harmless_unmatched(self) -> bool:
         """True if exact names in `except` have stopped matching, and no GRANT or REVOKE is held back for that."""
         holds_back = self.rule.withheld or self.selection.departed
@@ -250,8 +262,9 @@ def decide(rules: Sequence[GrantRule], others: Sequence[GrantRule], account: Acc
     for selection in selections:
         if selection.rule.declared:
             decision = _decide_grants(selection, proven, account, proof)
-            decision.selection.is_in_effect = bool(decision.record.applied) and not decision.steps
+            decision.selection.is_in_effect = bool(decision.record.applied) and not (decision.steps or decision.waits)
             _record_found_names(decision)
+            _record_owners(decision, account.named)
         else:
             rule = selection.rule
             decision = Decision(selection, _record_without_inherited_grants(rule) if rule.withdrawn else rule.record)
@@ -285,6 +298,17 @@ def _record_found_names(decision: Decision) -> None:
         changes["exceptions_found"] = True
     if changes:
         decision.record = record.model_copy(update=changes)
+
+
+def _record_owners(decision: Decision, objects: Objects) -> None:
+    """Record the owners of the objects that a declared rule names. Only an applied rule comes to know a new name."""
+    rule = decision.rule
+    known = rule.known
+    is_applied = rule.is_applied and not (decision.selection.has_ended or rule.taken)
+    names = rule.covered_names if is_applied else known.keys()
+    owners = known_names.format_known(known_names.update_known(known, names, rule.unconfirmed, objects))
+    if owners != decision.record.owners:
+        decision.record = decision.record.model_copy(update={"owners": owners})
 
 
 def _record_without_inherited_grants(rule: GrantRule) -> GrantRecord:
@@ -415,7 +439,7 @@ def _decide_grants(selection: Selection, proven: _ProvenRules, account: Account,
     if rule.grant_option and not decision.record.grant_option:
         # The option is new in the spec, so a grant without it is no drift.
         decision.record = decision.record.model_copy(update={"grant_option": True, "applied": None})
-    if decision.absent:
+    if decision.absent or rule.names_foreign_object:
         _record_awaited_schemas(decision)
         return decision
     decision.record = temporary.with_spec_time(decision.record, rule)
@@ -829,7 +853,7 @@ def _decide_options(
     rule = decision.rule
     selections_with_option = [selection for selection in all_selections if selection.rule.grant_option]
     # A grant that the role cannot see may still have the option.
-    sees_all_grants = not (decision.absent or decision.steps or decision.drifted or decision.lockout)
+    sees_all_grants = not (decision.absent or decision.waits or decision.steps or decision.drifted or decision.lockout)
     is_declared_without_option = rule.declared and not rule.grant_option
     if is_declared_without_option and sees_all_grants and not _not_kept(rule, given_up, selections_with_option):
         decision.record = decision.record.model_copy(update={"grant_option": None})
@@ -1012,7 +1036,8 @@ def _record_with_creation_times(decision: Decision, account: Account) -> GrantRe
     """Return the record with the creation times of all objects that the rule selects, or may have to revoke on."""
     selection = decision.selection
     rule = decision.rule
-    if not rule.is_applied:
+    # A rule must not follow an object that may be somebody else's.
+    if not rule.is_applied or rule.names_foreign_object:
         return decision.record
     recorded = {
         *_exact_objects_to_record(rule, account.objects),

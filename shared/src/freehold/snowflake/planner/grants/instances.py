@@ -14,15 +14,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from functools import lru_cache
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
-from freehold.base.identity import Binding, Name, parse_binding
+from freehold.base.identity import Binding, Name
 from freehold.snowflake.grants.entries import Parts, Selector, is_within
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, Grantee
 from freehold.snowflake.planner.grants.clones import named_clones, precedes_clone
-from freehold.snowflake.planner.grants.listings import Instance, Objects, TypedName, milliseconds
+from freehold.snowflake.planner.grants.listings import Instance, Objects, TypedName, milliseconds, parse_typed_name
 from freehold.snowflake.planner.grants.rule import GrantRule
 from freehold.snowflake.sql.securables import LISTED_TYPES
 from freehold.snowflake.sql.unknown_types import is_unknown_type
@@ -59,23 +58,15 @@ def parse_record(created_on: Mapping[str, str] | None) -> list[Recorded]:
     """Return the objects in a `GrantRecord.created_on`, such as two for `{'TABLE "D"."S"."*"': "30000 10000"}`."""
     recorded: list[Recorded] = []
     for key, times in (created_on or {}).items():
-        object_type, name = _parse_key(key)
+        object_type, name = parse_typed_name(key)
         recorded += [Recorded(object_type, name, int(time)) for time in times.split()]
     return recorded
 
 
 def recorded_types(rule: GrantRule) -> set[str]:
     """Return the types of the objects in the record of a rule."""
-    typed_names = [_parse_key(key) for key in rule.record.created_on or ()]
+    typed_names = [parse_typed_name(key) for key in rule.record.created_on or ()]
     return {object_type for object_type, _ in typed_names}
-
-
-@lru_cache(maxsize=16384)
-def _parse_key(key: str) -> TypedName:
-    """Return the type and the name in a key of `GrantRecord.created_on`, such as `TABLE "D"."S"."*"`."""
-    binding = parse_binding(key)
-    _, name = binding.names[0]
-    return str(binding.elements[0]), name
 
 
 def format_record(rule: GrantRule, objects: Iterable[Recorded]) -> dict[str, str] | None:

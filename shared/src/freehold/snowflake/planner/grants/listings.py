@@ -9,10 +9,10 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import NamedTuple
 
-from freehold.base.identity import Name
+from freehold.base.identity import Name, parse_binding
 from freehold.claims.model import ClonePeriod
 from freehold.snowflake.grants.entries import Inventory, Parts, Selector
 from freehold.snowflake.grants.expiration import has_passed
@@ -31,6 +31,14 @@ TypedName = tuple[str, Name]
 
 Instance = tuple[str, int]
 """An object under any name: its type, and its `created_on` in milliseconds since the epoch."""
+
+
+@lru_cache(maxsize=16384)
+def parse_typed_name(key: str) -> TypedName:
+    """Return the type and the name in a key of a record, such as `TABLE "D"."S"."*"`."""
+    binding = parse_binding(key)
+    _, name = binding.names[0]
+    return str(binding.elements[0]), name
 
 
 def milliseconds(time: datetime) -> int:
@@ -57,6 +65,7 @@ class Listing:
         skipped: The names that SHOW lists and ON ALL skips. Shared databases and applications are skipped too.
         flagged: The external stages, the managed access schemas, or the databases that take IMPORTED PRIVILEGES.
         created: The `created_on` of the objects that have one.
+        owners: The visible owners of the objects that are not in a schema.
         complete: False if the objects cannot be listed. Nothing is known about them then.
         requested: The monotonic time at which the listing was requested.
         subtypes: The listings of the other types among the skipped objects, such as DYNAMIC TABLE in SHOW TABLES.
@@ -66,6 +75,7 @@ class Listing:
     skipped: frozenset[Name] = frozenset()
     flagged: frozenset[Name] = frozenset()
     created: Mapping[Name, datetime] = field(default_factory=dict)
+    owners: Mapping[Name, str] = field(default_factory=dict)
     complete: bool = True
     requested: float = field(default=0.0, compare=False)
     subtypes: Mapping[str, Listing] = field(default_factory=dict)
@@ -288,6 +298,7 @@ class Account:
     """The part of an account that some rules concern.
 
     Attributes:
+        named: The listings that show the `covered_names` of the declared rules. They may lack other objects.
         restorable: The recorded objects that are dropped and can be restored.
         skipped_futures: The future grants of patterns that are not made, because the role may not make them, the
             edition lacks their type, or they would disable the future grants on their database. Also the privileges of
@@ -311,6 +322,7 @@ class Account:
     now: datetime = field(default=datetime.min.replace(tzinfo=UTC))
     sees_all_roles: bool = False
     has_inherited_grants: bool = True
+    named: Objects = field(default_factory=Objects)
 
     def at(self, now: datetime) -> Account:
         """Return the account at a time. A listing that is shared, or from a slower clock, may have expired grants."""

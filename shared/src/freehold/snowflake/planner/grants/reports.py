@@ -337,7 +337,7 @@ def dropped_note(dropped: Collection[TypedName]) -> str:
         return ""
     names = format_names(sorted(f"{object_type.lower()} {name}" for object_type, name in dropped))
     return (
-        f"no longer found in Snowflake: {names}. The grants are made again for any new one with such a name. "
+        f"no longer found in Snowflake: {names}. The grants are made again if its owner creates it again. "
         f"{DROPPED_REMEDY}"
     )
 

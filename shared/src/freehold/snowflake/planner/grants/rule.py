@@ -6,17 +6,19 @@ its spec. A rule is parsed into a grantee and selectors.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property, lru_cache
 
 from freehold.api.access import WILDCARD
-from freehold.base.identity import Binding, Name, is_entry, namespace_class_of, parse_binding
+from freehold.base.identity import Binding, Identity, Name, is_entry, namespace_class_of, parse_binding
 from freehold.claims.model import GrantRecord
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.entries import Entry, Parts, Selector, is_pattern, parse_entry
 from freehold.snowflake.grants.grant import CONTAINER_TYPES, MEMBER, ROLE_TYPES, Grant, Grantee, depth_of
 from freehold.snowflake.kinds.grants.role_access import declared_entries
+from freehold.snowflake.planner.grants.known_names import KnownObjects, Replacement, covered_names, parse_known
 from freehold.snowflake.sql import bindings
 from freehold.snowflake.sql.securables import type_for_plural
 
@@ -37,7 +39,7 @@ class GrantRule:
             if the ProviderConfig's lists or an owner's consent refuse the whole rule.
         withdrawn: The matches whose owners have withdrawn their consent, or () for the whole rule. If there are any,
             the rule does not count as declared, and gives up only the grants that reach them.
-        withheld: The matches that get no grant while an exact name in `except` matches nothing.
+        withheld: The matches that get no grant while an exact name in `except` matches nothing, or they are `taken`.
         grantable: The namespace classes and names of all objects that the rule's role owns or has the grant option
             on. None if the role may grant on any object, or if that is unknown.
         adopts: The spec asks for adoption. All existing grants become the rule's own, even on a swapped source.
@@ -49,6 +51,8 @@ class GrantRule:
         confirmed: The hashes in the resource's confirmation token. One of them may name the rule's lock-out.
         has_replaced_grantee: The grantee is not the one that Freehold manages under its name. It is looked up only
             before a GRANT.
+        unconfirmed: The objects that have taken its `known` names with other owners. It grants nothing meanwhile.
+        taken: The objects that it would grant on or to, each with its resource that reports ResourceAlreadyExists.
         dropped: The grantee, objects and containers that it names and that were dropped. See `dropped.py`.
         corrects: Other changes outside Freehold are reverted.
         waits: If the rule is removed, it still waits for rules that are not applied yet.
@@ -74,6 +78,8 @@ class GrantRule:
     keeps_lockouts: bool = False
     confirmed: frozenset[str] = frozenset()
     has_replaced_grantee: bool = False
+    unconfirmed: tuple[Replacement, ...] = ()
+    taken: Mapping[Identity, Key] = field(default_factory=dict)
     dropped: frozenset[tuple[str, Name]] = frozenset()
     corrects: bool = True
     waits: bool = True
@@ -93,6 +99,21 @@ class GrantRule:
     def prefix(self) -> Parts:
         """The innermost object or container that the rule names exactly, or () if there is none."""
         return max((selector.prefix for selector in self.selectors), key=len, default=())
+
+    @property
+    def covered_names(self) -> set[tuple[str, Name]]:
+        """The databases, schemas, roles and users that the rule names exactly."""
+        return covered_names(self.grantee, self.selectors)
+
+    @property
+    def known(self) -> KnownObjects:
+        """The objects that had those names when the rule was last applied. See `known_names.py`."""
+        return parse_known(self.record.owners)
+
+    @property
+    def names_foreign_object(self) -> bool:
+        """True if the rule grants nothing, because its grantee or an exactly named object may be somebody else's."""
+        return bool(self.unconfirmed) or any(identity.parts not in self.withheld for identity in self.taken)
 
     @cached_property
     def membership(self) -> Grant | None:

@@ -70,8 +70,8 @@ async def test_concurrent_grants_on_distinct_objects_share_the_listing_of_their_
     keys = [apply_grant(rig, f"T{number}") for number in range(COUNT)]
     assert len(await rig.reconcile(*keys, concurrently=True)) == COUNT
     assert not any(map(rig.sync_error, keys))
-    # Each proof needs one query by object. The reads that confirm the grants are shared.
-    assert len(rig.queries) <= 2 + COUNT + COUNT // 2
+    # Each proof needs one query by object. The four listings, and the reads that confirm the grants, are shared.
+    assert len(rig.queries) <= 4 + COUNT + COUNT // 2
 
 
 @pytest.mark.parametrize("printed", ["D.PUBLIC.T0", "t0", ""])

@@ -78,7 +78,9 @@ def find_unplanned(manifests: Manifests, stored: Mapping[Key, Object | None], ba
         for key in sorted({*manifests, *base}):
             if setting := _compare_setting(key.kind, base.get(key), manifests.get(key)):
                 found[setting].append(str(key))
-    return [Unknown(f"{format_names(sorted(keys))}: {message}", risks) for (message, risks), keys in found.items()]
+    return [
+        Unknown(f"{format_names(sorted(keys))}: {unknown.message}", unknown.risks) for unknown, keys in found.items()
+    ]
 
 
 def _compare(before: Object | None, after: Object, manifests: Manifests) -> Iterator[Unknown]:

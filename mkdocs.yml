@@ -34,6 +34,7 @@ nav:
       - install.md
       - guides/new-platform.md
       - guides/daily-changes.md
+      - guides/several-accounts.md
       - how-it-works.md
       - guides/cli.md
       - guides/authentication.md

@@ -9,16 +9,19 @@ import pytest
 import yaml
 
 from freehold.admission.result import Outcome
+from freehold_cli.library.platform.render import render
 from freehold_cli.main import app
 from freehold_devstack.snowflake.engine.seed import SeedAccount
-from tests.harness.doc_examples import section_blocks
+from tests.harness.doc_examples import code_blocks, section_blocks
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.estate import Estate
 from tests.harness.paths import DOCS
 from tests.harness.platform_examples import platform_manifests
+from tests.harness.tenants.sample_estate import public_key
 from tests.harness.tenants.shared_account import SharedAccount, finance
 from tests.unit.cli.cluster import RUNNER
 
+ACCOUNTS = DOCS / "guides/several-accounts.md"
 DBT = DOCS / "guides/dbt.md"
 CREDITS = DOCS / "guides/credit-limits.md"
 REFERENCE = DOCS / "reference/platform-file.md"
@@ -47,6 +50,20 @@ def test_additions_of_the_reference_render_together() -> None:
     (warehouse,) = specs["RoleAccess", "ops"]["warehouses"]
     *others, last = warehouse["privileges"]
     assert f"{', '.join(others)} and {last}" in REFERENCE.read_text()
+
+
+def test_guide_for_several_accounts_gives_each_its_part() -> None:
+    first, *others = (block for block in code_blocks(ACCOUNTS, "yaml") if "platform.yaml\n" in block)
+    file = yaml.safe_load(first)
+    for section, entries in (item for block in others for item in yaml.safe_load(block).items()):
+        file.setdefault(section, {}).update(entries)
+    found = {}
+    for number, folder in enumerate(("manifests", "manifests-dev")):
+        keys = {f"keys/dbt-{name}.pub": public_key(number) for name in ("PROD", "DEV")}
+        text = yaml.safe_dump(file)
+        rendered = render(text, source_name="p", read_key=keys.__getitem__, existing_output=None, folder=folder)
+        found[folder] = {name for _, name in rendered.manifests}
+    assert found["manifests-dev"] - found["manifests"] == {"events", "stripe", "stripe.raw", "finance"}
 
 
 def test_masking_is_kept_whatever_the_default_of_the_provider_config() -> None:

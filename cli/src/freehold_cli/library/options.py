@@ -51,6 +51,7 @@ CONNECTION = SharedOption(
     ("--connection", "-c"), "NAME", "Log in with this connection of Snowflake's connections.toml."
 )
 DATABASE = SharedOption(("--database",), "DATABASE", "Snowflake database, written as in SQL.")
+ENV = SharedOption(("--env",), "ENVIRONMENT", "Environment of platform.yaml whose account to use.")
 FILENAME = SharedOption(("--filename", "-f"), "PATH", MANIFESTS_HELP)
 KIND = SharedOption(("--kind",), "KIND", "Kind of the resources, or its short name.")
 JSON_SCHEMA = SharedOption(("--json-schema",), None, "Print a JSON Schema instead, for an editor.")
@@ -124,6 +125,7 @@ NameArgument = Annotated[str | None, typer.Argument(metavar="NAME", help="Name o
 ContextOption = Annotated[
     str | None, typer.Option(metavar="NAME", help="Name of the kubeconfig context. Defaults to the current context.")
 ]
+EnvOption = Annotated[str | None, ENV.option()]
 NamespaceOption = Annotated[
     str | None, NAMESPACE.option("Applies to those that specify none. Defaults to that of the context.")
 ]
@@ -183,6 +185,7 @@ class TargetOptions:
     namespace: Annotated[
         str | None, NAMESPACE.option("Defaults to that of the context, and for a Snowflake name to all.")
     ] = None
+    env: EnvOption = None
     timeout: TimeoutOption = "5m"
     account: AccountOption = None
     namespace_class: ClassOption = None

@@ -96,6 +96,12 @@ class Node:
             return {key: child.plain() for key, child in self.value.items() if child.value is not None}
         return [child.plain() for child in self.value] if isinstance(self.value, list) else self.value
 
+    def written(self) -> Any:
+        """Return the value without places. Unlike `plain`, it keeps the nulls, which cancel defaults."""
+        if isinstance(self.value, dict):
+            return {key: child.written() for key, child in self.value.items()}
+        return [child.written() for child in self.value] if isinstance(self.value, list) else self.value
+
     def find(self, field: str) -> tuple[Node, str]:
         """Return the last node that exists on a path such as `spec.schemas[2].name`, and the rest of the path."""
         path, rest = split_field_path(self, field)
@@ -107,6 +113,13 @@ class Node:
     def problem(self, message: str) -> Problem:
         """Return an error about this value."""
         return Problem(self.line, f"{self.path}: {message}" if self.path else message)
+
+
+def overlay(default: Node, own: Node) -> Node:
+    """Return a value with its default. Maps are merged by key. Any other value replaces it, also a list or null."""
+    if not (isinstance(default.value, dict) and isinstance(own.value, dict)):
+        return own
+    return own.at(default.fields | {key: overlay(default.get(key), child) for key, child in own.fields.items()})
 
 
 class Unreadable(Node):

@@ -33,6 +33,7 @@ from freehold_cli.library.account.users import find_user_name
 from freehold_cli.library.account.view_dependencies import WITHOUT_VIEWS
 from freehold_cli.library.manifests.clone import read_declaring_lines
 from freehold_cli.library.options import DEFAULT_REPORT_ROLE
+from freehold_cli.library.platform.accounts import names_of
 from freehold_cli.library.views import View, ViewDependencies
 
 
@@ -42,7 +43,9 @@ async def ask_account(question: Question, login: Login) -> Answer:
         account = AccountGrants.of(login.reader, progress)
         found = await _read(question, login, account)
     limits: list[str] = []
-    sources = Sources(await _read_resources(login), read_declaring_lines(utc_now(), limits))
+    session = login.reader.session
+    lines = read_declaring_lines(utc_now(), limits, names=names_of(session.name, session.key))
+    sources = Sources(await _read_resources(login), lines)
     result = answer.build(question, found, sources)
     # A missing privilege or warehouse is a warning. Any other error is a gap, which has its own message.
     if not result.follows_views and DEPENDENCIES not in account.reader.failed:

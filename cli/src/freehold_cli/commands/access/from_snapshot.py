@@ -23,6 +23,7 @@ from freehold_cli.library.account.snapshot import WITHOUT_ALL_TYPES, Snapshot
 from freehold_cli.library.account.users import match_user_name
 from freehold_cli.library.account.view_dependencies import TABLE_TYPES
 from freehold_cli.library.manifests.clone import read_declaring_lines
+from freehold_cli.library.platform.accounts import names_of
 from freehold_cli.library.rules.exposure import Exposure
 from freehold_cli.library.views import Parts
 
@@ -31,7 +32,8 @@ def ask_snapshot(question: Question, snapshot: Snapshot) -> Answer:
     """Return the answer. Exit if the subject is not found."""
     found = _find(question, snapshot)
     limits: list[str] = []
-    lines = read_declaring_lines(snapshot.taken_at, limits, snapshot.commit)
+    names = names_of(snapshot.account, snapshot.account_key)
+    lines = read_declaring_lines(snapshot.taken_at, limits, snapshot.commit, names=names)
     result = answer.build(question, found, Sources(snapshot.resources_of if snapshot.has_cluster else None, lines))
 
     def draw() -> Node:

@@ -12,6 +12,7 @@ from freehold_cli.library.options import (
     SNAPSHOT,
     VERBOSE,
     WAREHOUSE,
+    EnvOption,
     LoginNamespaceOption,
     LoginProviderConfigOption,
     parse_name,
@@ -52,3 +53,4 @@ class AccessOptions:
     ] = None
     provider_config: LoginProviderConfigOption = None
     namespace: LoginNamespaceOption = None
+    env: EnvOption = None

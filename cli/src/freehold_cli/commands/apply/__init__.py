@@ -11,7 +11,7 @@ from freehold_cli.library.help_pages import examples
 app = typer.Typer()
 
 
-@app.command(epilog=examples("freehold apply", "freehold apply --yes --timeout 15m"))
+@app.command(epilog=examples("freehold apply", "freehold apply --env DEV", "freehold apply --yes --timeout 15m"))
 @with_option_groups
 def apply(options: ApplyOptions) -> None:
     """Plan, apply and prune the manifests of a platform file.

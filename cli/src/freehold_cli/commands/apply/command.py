@@ -87,7 +87,17 @@ def _apply(options: ApplyOptions, journal: Journal) -> int:
         return console.EXIT_FAILURE if change.rejected else 0
     if not (options.yes or change.is_empty):
         console.confirm(_format_question(change, options.context))
-    return in_cluster(partial(_send_and_wait, change, before_take_over, options, seconds, journal))
+    code = in_cluster(partial(_send_and_wait, change, before_take_over, options, seconds, journal))
+    _name_other_accounts(repository)
+    return code
+
+
+def _name_other_accounts(repository: Repository) -> None:
+    """A person who has left keeps their roles in each account that is not applied."""
+    if repository.others:
+        typer.echo(f"\nThis has applied only account {repository.account}. For the others, run:")
+    for account in repository.others:
+        typer.echo(console.escape_unprintable(f"  {account.apply_command}"))
 
 
 def _plan(options: ApplyOptions) -> tuple[Repository, Change]:
@@ -97,6 +107,7 @@ def _plan(options: ApplyOptions) -> tuple[Repository, Change]:
     given = PlanOptions(
         recursive=options.recursive,
         namespace=options.namespace,
+        env=options.env,
         connection=options.connection,
         nightly=options.nightly,
         allowed_hosts=options.allowed_hosts,

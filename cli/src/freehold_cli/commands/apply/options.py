@@ -15,6 +15,7 @@ from freehold_cli.library.options import (
     AllowedHostsOption,
     ContextOption,
     DryRunOption,
+    EnvOption,
     NightlyOption,
     RecursiveOption,
     TimeoutOption,
@@ -45,6 +46,7 @@ class ApplyOptions:
     namespace: Annotated[
         str | None, NAMESPACE.option("Defaults to that of the platform file, and else to that of the context.")
     ] = None
+    env: EnvOption = None
     connection: Annotated[str | None, CONNECTION.option("Only the plan uses it.")] = None
     nightly: NightlyOption = None
     verbose: Annotated[bool, VERBOSE.option("Lists each privilege, warning and message.")] = False

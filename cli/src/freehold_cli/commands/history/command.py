@@ -19,7 +19,9 @@ from freehold_cli.commands.history.statements import PART_COUNTS
 from freehold_cli.library import console
 from freehold_cli.library.account.login.run import run_with_login
 from freehold_cli.library.account.reader import AccountReader
+from freehold_cli.library.account.target import choose_target
 from freehold_cli.library.account.users import find_user_name
+from freehold_cli.library.manifests.repository import Choice
 from freehold_cli.library.options import LoginOptions, OutputFormat
 
 _UNITS = {"s": "seconds", "m": "minutes", "h": "hours", "d": "days"}
@@ -40,6 +42,7 @@ def show_history(name: str | None, login: LoginOptions, options: HistoryOptions)
         provider_config=options.provider_config,
         namespace=options.namespace,
         warehouse=options.warehouse,
+        target=choose_target(Choice(options.env, options.namespace)),
     )
     if options.output is OutputFormat.JSON:
         console.print_json(output.to_document(history))

@@ -10,6 +10,7 @@ import typer
 from freehold_cli.library.options import (
     SINCE,
     WAREHOUSE,
+    EnvOption,
     LoginNamespaceOption,
     LoginProviderConfigOption,
     OutputFormat,
@@ -39,3 +40,4 @@ class HistoryOptions:
     output: OutputOption = OutputFormat.TEXT
     provider_config: LoginProviderConfigOption = None
     namespace: LoginNamespaceOption = None
+    env: EnvOption = None

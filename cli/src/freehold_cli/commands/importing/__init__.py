@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from freehold.base.option_groups import with_option_groups
-from freehold_cli.commands.importing.options import ManifestOptions, SelectionOptions
+from freehold_cli.commands.importing.options import AccountOptions, ManifestOptions, SelectionOptions
 from freehold_cli.library.help_pages import examples
 from freehold_cli.library.options import NAMESPACE, OUTPUT, LoginOptions, OutputFormat
 
@@ -20,6 +20,7 @@ app = typer.Typer(name="import", rich_markup_mode=None)
     invoke_without_command=True,
     epilog=examples(
         "freehold import --connection prod --exclude-database 'CI_*'",
+        "freehold import --connection dev --env DEV --beside PROD",
         "freehold import --role ANALYST",
         "freehold import --database SALES --out sales",
         "freehold import --unmanaged -n data",
@@ -30,7 +31,7 @@ def import_account(
     *,
     ctx: typer.Context,
     selected: SelectionOptions,
-    options: ManifestOptions,
+    options: AccountOptions,
     preflight: Annotated[
         bool, typer.Option("--preflight", help="Only print the SQL that grants what the role lacks for this import.")
     ] = False,
@@ -68,6 +69,8 @@ def import_account(
 
     from freehold_cli.commands.importing.command import import_from_account, list_unmanaged, print_preflight
 
+    if options.out:
+        _reject_given(ctx, ("env", "beside"), "applies to a platform file; remove it, or --out")
     if preflight:
         # The options for files are accepted, so that --preflight can be added to any import.
         _reject_given(ctx, ("unmanaged", "output_format"), "cannot be used with --preflight; remove one")
@@ -77,7 +80,7 @@ def import_account(
     if unmanaged:
         _reject_given(
             ctx,
-            ("out", "overwrite", "observe", "layout"),
+            ("out", "overwrite", "observe", "layout", "beside"),
             "has no effect with --unmanaged, which writes no files; remove it",
         )
         list_unmanaged(selected, login_options, options, output_format)
@@ -160,6 +163,8 @@ def manifests(
 def _check_options_of_out(ctx: typer.Context, options: ManifestOptions) -> None:
     if options.out is None:
         _reject_given(ctx, ("overwrite", "observe", "layout"), "applies to plain manifests; add --out, or remove it")
+    else:
+        _reject_given(ctx, ("env",), "applies to a platform file; remove it, or --out")
 
 
 def _reject_given(ctx: typer.Context, names: Container[str], reason: str) -> None:

@@ -10,21 +10,27 @@ import typer
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold_cli.commands.importing.access.filters import Addition
 from freehold_cli.commands.importing.account.command import import_account, preflight_account
-from freehold_cli.commands.importing.options import ManifestOptions, SelectionOptions
-from freehold_cli.commands.importing.output import Output
+from freehold_cli.commands.importing.options import AccountOptions, SelectionOptions
+from freehold_cli.commands.importing.output import Installation, Output
 from freehold_cli.commands.importing.repository.checkout import open_checkout
-from freehold_cli.commands.importing.repository.output import RepositoryOutput
-from freehold_cli.commands.importing.repository.settings import with_settings_of_file
+from freehold_cli.commands.importing.repository.new_account import name_accounts, refuse_known
+from freehold_cli.commands.importing.repository.output import RepositoryOutput, add_new_account
+from freehold_cli.commands.importing.repository.settings import choose_target, with_settings_of_file
+from freehold_cli.commands.importing.result import ImportResult
 from freehold_cli.commands.importing.unmanaged.command import report_unmanaged
 from freehold_cli.library import console
 from freehold_cli.library.account.login.run import run_with_login
 from freehold_cli.library.account.login.session import Login
 from freehold_cli.library.account.selection import InvalidSelection, Selection
+from freehold_cli.library.account.target import Target
 from freehold_cli.library.options import LoginOptions, OutputFormat
 
 
-def import_from_account(selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions) -> None:
+def import_from_account(selected: SelectionOptions, login_options: LoginOptions, options: AccountOptions) -> None:
     """Read the selected part of the account, and write it to the repository or to the folder of --out."""
+    if options.beside is not None:
+        _import_new_account(selected, login_options, options)
+        return
     if options.out is None:
         _import_into_repository(selected, login_options, options)
         return
@@ -43,9 +49,9 @@ def import_from_account(selected: SelectionOptions, login_options: LoginOptions,
     output.finish(*found)
 
 
-def _import_into_repository(selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions) -> None:
+def _import_into_repository(selected: SelectionOptions, login_options: LoginOptions, options: AccountOptions) -> None:
     """Write or extend the repository. Before the take-over it needs no cluster, because there may be none yet."""
-    checkout = open_checkout()
+    checkout = open_checkout(options)
     output = RepositoryOutput(checkout, options, selected)
     named = _parse_selection(selected)
     selected, options = with_settings_of_file(selected, options)
@@ -66,12 +72,35 @@ def _import_into_repository(selected: SelectionOptions, login_options: LoginOpti
         namespace=options.namespace,
         warehouse=selected.warehouse,
         needs_cluster=checkout.has_platform,
+        target=choose_target(options),
     )
     output.finish(*found)
 
 
+def _import_new_account(selected: SelectionOptions, login_options: LoginOptions, options: AccountOptions) -> None:
+    """Add the account of the login to the platform file. Like a first import, it needs no cluster."""
+    checkout = open_checkout(options)
+    beside, new = name_accounts(checkout, options)
+    selected, options = with_settings_of_file(selected, options)
+    selection = _parse_selection(selected)
+
+    async def read(login: Login) -> tuple[ImportResult, Installation]:
+        refuse_known(checkout, beside, login.reader.session.name, login.reader.session.key)
+        return await import_account(login, selection, for_repository=True)
+
+    found = run_with_login(
+        read,
+        login_options,
+        provider_config=options.provider_config,
+        namespace=options.namespace,
+        warehouse=selected.warehouse,
+        target=Target(namespace=new.namespace),
+    )
+    add_new_account(*found, selected, options)
+
+
 def print_preflight(
-    selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions, *, transfers: bool
+    selected: SelectionOptions, login_options: LoginOptions, options: AccountOptions, *, transfers: bool
 ) -> None:
     """Print the script that a complete import needs. Exit with 1 if the script may not be enough."""
     selected, options = with_settings_of_file(selected, options)
@@ -82,6 +111,7 @@ def print_preflight(
         provider_config=options.provider_config,
         namespace=options.namespace,
         warehouse=selected.warehouse,
+        target=choose_target(options),
     )
     for line in script.lines():
         typer.echo(console.escape_unprintable(line))
@@ -92,7 +122,7 @@ def print_preflight(
 
 
 def list_unmanaged(
-    selected: SelectionOptions, login_options: LoginOptions, options: ManifestOptions, output: OutputFormat
+    selected: SelectionOptions, login_options: LoginOptions, options: AccountOptions, output: OutputFormat
 ) -> None:
     """Print the selected objects, attachments and grants that no claim selects."""
     selected, options = with_settings_of_file(selected, options)
@@ -108,6 +138,7 @@ def list_unmanaged(
         namespace=options.namespace,
         warehouse=selected.warehouse,
         needs_cluster=True,
+        target=choose_target(options),
     )
 
 

@@ -10,4 +10,4 @@ from freehold_cli.commands.importing.repository.output import RepositoryOutput
 
 def open_destination(options: ManifestOptions) -> Output | RepositoryOutput:
     """Return the folder of --out, or else the repository. Exit with 2 if it cannot be used."""
-    return Output(options.out, options) if options.out else RepositoryOutput(open_checkout(), options)
+    return Output(options.out, options) if options.out else RepositoryOutput(open_checkout(options), options)

@@ -11,6 +11,7 @@ import typer
 
 from freehold_cli.library.options import (
     DATABASE,
+    ENV,
     KIND,
     NAMESPACE,
     OUT,
@@ -67,7 +68,21 @@ class ManifestOptions:
     ] = False
     namespace: Annotated[str | None, NAMESPACE.option("A new platform file defaults to data.")] = None
     provider_config: Annotated[str | None, PROVIDER_CONFIG.option("The manifests refer to it.")] = None
+    env: Annotated[str | None, ENV.option("With --beside, it is the name of a new one.")] = None
     layout: Annotated[
         Layout,
         typer.Option("--layout", help="With --out, group small databases, schemas and roles, or give each a file."),
     ] = Layout.GROUPED
+
+
+@dataclass(frozen=True)
+class AccountOptions(ManifestOptions):
+    """The options of the import of an account."""
+
+    beside: Annotated[
+        str | None,
+        typer.Option(
+            metavar="ENVIRONMENT",
+            help="Add the account to platform.yaml as the environment of --env. This names the one that the file has.",
+        ),
+    ] = None

@@ -6,11 +6,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from freehold_cli.commands.plan.revision import Checkout, check_out, find_revision
 from freehold_cli.library import console
+from freehold_cli.library.manifests.files import find_platform
 from freehold_cli.library.manifests.generated import is_platform_file
 from freehold_cli.library.manifests.repository import Repository
+from freehold_cli.library.planner.inputs import find_planned_repository
 from freehold_cli.library.planner.options import PlanOptions
 from freehold_cli.library.platform import DEFAULT_SOURCE
 
@@ -23,8 +26,14 @@ def with_base(options: PlanOptions, repository: Repository | None) -> Iterator[P
         return
     (base,) = options.base
     if repository and is_platform_file(base / DEFAULT_SOURCE):
-        other = Repository(base)
-        yield replace(options, base=[other.manifests], base_rules=options.base_rules or other.rules)
+        other = replace(repository, root=base)
+        with TemporaryDirectory(prefix="freehold-") as empty:
+            is_new = not repository.account.is_alone and not other.manifests.exists()
+            paths = [Path(empty) if is_new else other.manifests]
+            yield replace(options, base=paths, base_rules=options.base_rules or other.rules)
+    elif find_platform(base) and (planned := find_planned_repository(options)) and not planned.account.is_alone:
+        with with_base(replace(options, base=[find_platform(base) or base]), planned) as located:
+            yield located
     elif not base.exists() and (revision := find_revision(base.as_posix(), options.all_inputs[0])):
         with check_out(revision) as checkout:
             yield _with_checkout(options, repository, checkout)
@@ -38,7 +47,7 @@ def _with_checkout(options: PlanOptions, repository: Repository | None, checkout
     base_rules: Path | None = None
     if repository:
         # The change may delete the rules, or add a kustomization.
-        other = Repository(checkout.locate(repository.root))
+        other = replace(repository, root=checkout.locate(repository.root))
         paths = [other.manifests]
         base_rules = other.rules
     elif options.rules and options.rules.resolve().is_relative_to(checkout.revision.top):

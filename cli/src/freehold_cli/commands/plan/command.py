@@ -79,6 +79,8 @@ def _print_plan(review: Review, output: PlanFormat, *, offline: bool) -> None:
     elif output is PlanFormat.MARKDOWN:
         typer.echo(format_markdown(review))
     elif offline:
+        if review.plan.declared_account:
+            typer.echo(f"-- Account {console.escape_unprintable(review.plan.declared_account)}")
         print_script(review.plan.entries)
         for line in console.sql_comment("Prerequisites:", review.plan.prerequisites):
             console.out.print(line, style="dim", markup=False)

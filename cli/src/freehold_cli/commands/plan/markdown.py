@@ -7,6 +7,7 @@ risks are shortened last.
 
 from __future__ import annotations
 
+import re
 import textwrap
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -81,7 +82,8 @@ def format_markdown(review: Review) -> str:
     others = [each for each in review.shown if not review.is_destructive(each)]
     categories = [_collapsed_sections(name, others) for name in _CATEGORIES]
     sections = [each for each in (*opening, first, *chain(*categories), denied) if each.items]
-    head = f"### Freehold plan: {review.headline}"
+    account = re.sub(r"[^\w.-]", "", review.plan.declared_account)
+    head = f"### Freehold plan{f' for `{account}`' if account else ''}: {review.headline}"
     closing = [_count_table(review.plan.entries), review.omission, review.skipped]
 
     def render(*tail: str) -> str:

@@ -26,10 +26,10 @@ def render(
     Needs no login or cluster. Resources keep the names that they have in the existing output, so commit it. If the file
     has errors, it prints each with its line, writes nothing and exits with 1.
     """
-    from freehold_cli.commands.render.command import write_output
+    from freehold_cli.commands.render.command import write_outputs
     from freehold_cli.library.platform.file import json_schema
 
     if schema:
         typer.echo(json_schema(), nl=False)
     else:
-        write_output(file, out or file.parent / DEFAULT_OUTPUT)
+        write_outputs(file, out)

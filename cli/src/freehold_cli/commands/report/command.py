@@ -30,7 +30,9 @@ from freehold_cli.library.account.login.run import EXIT_INTERRUPTED, on_signals
 from freehold_cli.library.account.snapshot import WITHOUT_USER_PRIVILEGES, Snapshot
 from freehold_cli.library.account.snapshot_file import dump_snapshot
 from freehold_cli.library.account.snapshot_option import open_snapshot, refuse_login
+from freehold_cli.library.account.target import Target, choose_target
 from freehold_cli.library.account.view_dependencies import WITHOUT_VIEWS
+from freehold_cli.library.manifests.repository import Choice
 from freehold_cli.library.options import DEFAULT_REPORT, LoginOptions
 from freehold_cli.library.planning.sections import Section, access_items, format_sections
 from freehold_cli.library.rules.file import InvalidRules, Rules, load_rules
@@ -85,13 +87,14 @@ def _write(
         with _writing(out):
             check_writable(out)
     _check_nightly_out(options, out)
-    earlier = _load("--since", options.since, out) if options.since else None
-    rules = _load_rules(options.rules, out) if options.rules else None
+    target = choose_target(Choice(options.env, options.namespace, options.account))
+    earlier = _load("--since", options.since, out, target) if options.since else None
+    rules = _load_rules(options.rules, out, target) if options.rules else None
     if options.snapshot:
         refuse_login(login, options)
-        snapshot = from_file(_load("--snapshot", options.snapshot, out), earlier, options)
+        snapshot = from_file(_load("--snapshot", options.snapshot, out, target), earlier, options)
     else:
-        snapshot = from_login(login, earlier, options)
+        snapshot = from_login(login, earlier, options, target)
     changes = compare(earlier, snapshot) if earlier else None
     # The page reuses the memory of the earlier snapshot.
     del earlier
@@ -144,17 +147,17 @@ def _writing(out: Path, option: str = "--out") -> Iterator[None]:
         raise console.fail(message, console.EXIT_USAGE) from error
 
 
-def _load(option: str, path: Path, out: Path | None) -> Snapshot:
+def _load(option: str, path: Path, out: Path | None, target: Target) -> Snapshot:
     if out and path.exists() and out.resolve() == path.resolve():
         raise console.fail(f"--out {out} would replace the snapshot of {option}; use another file", console.EXIT_USAGE)
-    return open_snapshot(option, path)
+    return open_snapshot(option, path, target.expected)
 
 
-def _load_rules(path: Path, out: Path | None) -> Rules:
+def _load_rules(path: Path, out: Path | None, target: Target) -> Rules:
     if out and out.resolve() == path.resolve():
         raise console.fail(f"--out {out} would replace the file of --rules; use another file", console.EXIT_USAGE)
     try:
-        return load_rules(path)
+        return load_rules(path, target.repository.rules_scope if target.repository else None)
     except InvalidRules as error:
         raise console.fail_all(error.errors, console.EXIT_USAGE) from error
 

@@ -10,6 +10,7 @@ from typing import Annotated
 import typer
 
 from freehold_cli.library.options import (
+    ACCOUNT,
     DEFAULT_REPORT,
     OUT,
     OUTPUT,
@@ -18,6 +19,7 @@ from freehold_cli.library.options import (
     SNAPSHOT,
     USAGE,
     WAREHOUSE,
+    EnvOption,
     LoginNamespaceOption,
     LoginProviderConfigOption,
     parse_name,
@@ -50,3 +52,5 @@ class ReportOptions:
     ] = None
     provider_config: LoginProviderConfigOption = None
     namespace: LoginNamespaceOption = None
+    env: EnvOption = None
+    account: Annotated[str | None, ACCOUNT.option("It selects as --env does, and any other is refused.")] = None

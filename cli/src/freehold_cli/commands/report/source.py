@@ -10,15 +10,17 @@ from freehold_cli.library import console
 from freehold_cli.library.account.login.progress import show_progress
 from freehold_cli.library.account.login.run import run_with_login
 from freehold_cli.library.account.snapshot import WITHOUT_ALL_TYPES, Snapshot
+from freehold_cli.library.account.target import Target
 from freehold_cli.library.manifests.clone import WITHOUT_PLATFORM_FILE, find_clone, read_declaring_lines
 from freehold_cli.library.options import LoginOptions
+from freehold_cli.library.platform.accounts import names_of
 from freehold_cli.library.platform.declaring_lines import DeclaringLines
 
 if TYPE_CHECKING:
     from freehold_cli.library.account.login.session import Login
 
 
-def from_login(login: LoginOptions, earlier: Snapshot | None, options: ReportOptions) -> Snapshot:
+def from_login(login: LoginOptions, earlier: Snapshot | None, options: ReportOptions, target: Target) -> Snapshot:
     """Read the account, and record the commit of the repository. Exit if `earlier` is of another account."""
     from freehold_cli.commands.report.reader import read_snapshot  # noqa: PLC0415
 
@@ -29,14 +31,20 @@ def from_login(login: LoginOptions, earlier: Snapshot | None, options: ReportOpt
             return await read_snapshot(opened, progress, usage=options.usage)
 
     snapshot = run_with_login(
-        read, login, provider_config=options.provider_config, namespace=options.namespace, warehouse=options.warehouse
+        read,
+        login,
+        provider_config=options.provider_config,
+        namespace=options.namespace,
+        warehouse=options.warehouse,
+        target=target,
     )
     limits: list[str] = []
     clone = find_clone(limits)
     snapshot = replace(snapshot, commit=clone.head.commit if clone else "")
     if options.output is not ReportFormat.HTML:
         return snapshot
-    return _with_lines(snapshot, clone.read_lines(snapshot.taken_at, limits) if clone else None, limits)
+    names = names_of(snapshot.account, snapshot.account_key)
+    return _with_lines(snapshot, clone.read_lines(snapshot.taken_at, limits, names=names) if clone else None, limits)
 
 
 def from_file(snapshot: Snapshot, earlier: Snapshot | None, options: ReportOptions) -> Snapshot:
@@ -52,7 +60,8 @@ def from_file(snapshot: Snapshot, earlier: Snapshot | None, options: ReportOptio
     if snapshot.views is not None and not snapshot.follows_all_types:
         snapshot = replace(snapshot, notes=(WITHOUT_ALL_TYPES,))
     limits: list[str] = []
-    return _with_lines(snapshot, read_declaring_lines(snapshot.taken_at, limits, snapshot.commit), limits)
+    names = names_of(snapshot.account, snapshot.account_key)
+    return _with_lines(snapshot, read_declaring_lines(snapshot.taken_at, limits, snapshot.commit, names=names), limits)
 
 
 def _with_lines(snapshot: Snapshot, lines: DeclaringLines | None, limits: list[str]) -> Snapshot:

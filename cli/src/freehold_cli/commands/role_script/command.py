@@ -29,7 +29,7 @@ from freehold_cli.library.account.usage import query as usage_query
 from freehold_cli.library.kind_lookup import parse_kind
 from freehold_cli.library.manifests.documents import ManifestError
 from freehold_cli.library.manifests.loader import crd_errors, manifest_key, read_manifests
-from freehold_cli.library.manifests.repository import find_root, open_repository
+from freehold_cli.library.manifests.repository import Choice, check_repository, choose_repository
 from freehold_cli.library.options import DEFAULT_REPORT_ROLE, DEFAULT_ROLE
 
 _ACCOUNTADMIN = "ACCOUNTADMIN"
@@ -72,11 +72,14 @@ def _with_repository(options: RoleScriptOptions) -> RoleScriptOptions:
     """Return the options with the manifests of the repository, if the working directory is in one."""
     if options.inputs or options.kind or options.registry:
         return options
-    root = find_root()
+    repository = choose_repository(Choice(options.env))
+    if repository is None:
+        return options
     try:
-        return replace(options, paths=[open_repository(root).manifests]) if root else options
+        check_repository(repository, recursive=False)
     except ManifestError as error:
         raise console.fail_all(error.errors) from error
+    return replace(options, paths=[repository.manifests])
 
 
 def _select(options: RoleScriptOptions) -> tuple[list[Kind], list[Prerequisite], Mapping[Key, Object]]:

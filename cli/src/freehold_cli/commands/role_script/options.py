@@ -19,6 +19,7 @@ from freehold_cli.library.options import (
     USAGE,
     USER,
     WAREHOUSE,
+    EnvOption,
     InputOptions,
     parse_name,
 )
@@ -36,6 +37,7 @@ class RoleScriptOptions(InputOptions):
         ),
     ] = None
     user: Annotated[str | None, USER.option("The script grants the role to it.", parser=parse_name)] = None
+    env: EnvOption = None
     use_role: Annotated[
         list[str] | None,
         typer.Option(

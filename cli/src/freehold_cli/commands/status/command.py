@@ -18,6 +18,7 @@ from freehold.kube.errors import Forbidden, NotFound
 from freehold.kube.objects import NAMESPACES
 from freehold_cli.commands.status.options import StatusOptions
 from freehold_cli.library import console
+from freehold_cli.library.account.target import Target, check_context, choose_namespace
 from freehold_cli.library.cluster.connection import run_in_cluster
 from freehold_cli.library.options import OutputFormat
 from freehold_cli.library.status.output import current_screen, render, to_json
@@ -40,11 +41,13 @@ _REFRESH_SECONDS = 1
 def show_status(options: StatusOptions) -> None:
     """Print the status and exit, or watch until interrupted."""
     namespace = None
+    target = choose_namespace(options.env, options.namespace) if options.env or not options.all_namespaces else Target()
     if not options.all_namespaces:
-        namespace = options.namespace or context_namespace(options.context)
+        namespace = target.namespace or context_namespace(options.context)
 
     async def run(kube: KubeClient) -> int:
         await _check_namespace(kube, namespace)
+        await check_context(kube, target)
         if options.watch:
             await _print_changes(kube, namespace, options)
             return 0

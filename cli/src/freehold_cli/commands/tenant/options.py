@@ -12,6 +12,7 @@ from freehold_cli.library.options import (
     ROLE,
     USER,
     DryRunOption,
+    EnvOption,
     YesOption,
     parse_name,
 )
@@ -45,6 +46,7 @@ class TenantRemoveOptions:
         ),
     ] = None
     platform_namespace: PlatformNamespaceOption = "platform"
+    env: EnvOption = None
     dry_run: DryRunOption = False
     yes: YesOption = False
     provider_config: Annotated[

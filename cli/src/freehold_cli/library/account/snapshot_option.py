@@ -7,6 +7,7 @@ from typing import Protocol
 
 from freehold import input_files
 from freehold_cli.library import console
+from freehold_cli.library.account.expected import ExpectedAccount
 from freehold_cli.library.account.snapshot import Snapshot
 from freehold_cli.library.account.snapshot_file import InvalidSnapshot, load_snapshot
 from freehold_cli.library.options import LoginOptions
@@ -36,8 +37,16 @@ def refuse_login(login: LoginOptions, options: _AccountOptions) -> None:
         raise console.fail(f"--snapshot takes the place of a login; remove {', '.join(given)}", console.EXIT_USAGE)
 
 
-def open_snapshot(option: str, path: Path) -> Snapshot:
-    """Return the snapshot that an option names, or exit with a usage error."""
+def open_snapshot(option: str, path: Path, expected: ExpectedAccount) -> Snapshot:
+    """Return the snapshot that an option names, or exit with a usage error, also if it is of another account."""
+    snapshot = _read(option, path)
+    remedy = f"use a snapshot of {expected.name}"
+    if error := expected.check_account(f"{option} {path}", snapshot.account, snapshot.account_key, remedy):
+        raise console.fail(error, console.EXIT_USAGE)
+    return snapshot
+
+
+def _read(option: str, path: Path) -> Snapshot:
     remedy = "use a file that `freehold report -o json` wrote"
     try:
         return load_snapshot(input_files.read_text(path, input_files.SNAPSHOT))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -16,7 +16,8 @@ from freehold_cli.library import console, git
 from freehold_cli.library.manifests.declared_grants import ManifestGrants, is_grant_manifest
 from freehold_cli.library.manifests.files import parse_manifests
 from freehold_cli.library.manifests.repository import find_root
-from freehold_cli.library.platform import DEFAULT_OUTPUT, DEFAULT_SOURCE
+from freehold_cli.library.platform import DEFAULT_SOURCE
+from freehold_cli.library.platform.accounts import canonical_name, read_accounts
 from freehold_cli.library.platform.declaring_lines import DeclaredGrants, DeclaringLines
 from freehold_cli.library.platform.file import parse_file
 from freehold_cli.library.platform.output import source_of
@@ -29,8 +30,12 @@ class Clone:
     source: Path
     head: git.Head
 
-    def read_lines(self, now: datetime, limits: list[str], commit: str | None = None) -> DeclaringLines | None:
+    def read_lines(
+        self, now: datetime, limits: list[str], commit: str | None = None, *, names: Collection[str] = ()
+    ) -> DeclaringLines | None:
         """Return the lines of the working tree, or of the commit that a snapshot has recorded, which may be "".
+
+        `names` are those of the account, from `names_of`. An earlier commit may have other environments.
 
         Return None if they cannot be read, and add the reason to `limits`. A shallow clone has none, because Git would
         attribute all older lines to its first commit.
@@ -42,19 +47,24 @@ class Clone:
             _warn("the snapshot records no commit; take it in a clone of the platform file's repository", limits)
             return None
         try:
-            return self._read_lines(now, commit or "")
+            return self._read_lines(now, commit or "", names)
         except OSError as error:
             _warn(error.strerror or str(error), limits)
             return None
 
-    def _read_lines(self, now: datetime, commit: str) -> DeclaringLines:
+    def _read_lines(self, now: datetime, commit: str, names: Collection[str]) -> DeclaringLines:
         text = input_files.decode(self._read(self.source.name, commit, input_files.PLATFORM))
         root = parse_file(text, [])
         if root is None:
             raise OSError("the file is invalid; run `freehold render`")
-        lines = DeclaringLines(root, self._blame(self.source.name, commit), now)
-        namespace = str(root.get("namespace").value or "default")
-        lines.add_manifests(self._read_manifests(DEFAULT_OUTPUT.parent.name, namespace, now, commit))
+        own = (
+            found for found in read_accounts(root, []) if found.is_alone or canonical_name(found.name or "") in names
+        )
+        account = next(own, None)
+        if account is None:
+            raise OSError("no environment of the file has this account")
+        lines = DeclaringLines(root, self._blame(self.source.name, commit), now, account)
+        lines.add_manifests(self._read_manifests(account.folder, account.namespace or "default", now, commit))
         return lines
 
     def _read_manifests(self, folder: str, namespace: str, now: datetime, commit: str) -> Iterator[DeclaredGrants]:
@@ -114,10 +124,12 @@ def find_clone(limits: list[str]) -> Clone | None:
     return Clone(source, head) if head else None
 
 
-def read_declaring_lines(now: datetime, limits: list[str], commit: str | None = None) -> DeclaringLines | None:
+def read_declaring_lines(
+    now: datetime, limits: list[str], commit: str | None = None, *, names: Collection[str] = ()
+) -> DeclaringLines | None:
     """Return `Clone.read_lines`, or None if there is no clone."""
     clone = find_clone(limits)
-    return clone.read_lines(now, limits, commit) if clone else None
+    return clone.read_lines(now, limits, commit, names=names) if clone else None
 
 
 def _describe(reason: str) -> str:

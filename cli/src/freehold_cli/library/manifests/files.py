@@ -19,9 +19,9 @@ from freehold_cli.library import console
 from freehold_cli.library.manifests import migration
 from freehold_cli.library.manifests.chart import CHART_FILE, find_chart_files, is_chart, render_chart
 from freehold_cli.library.manifests.documents import ManifestError, load_documents, parse_documents
-from freehold_cli.library.manifests.generated import Output, check_outputs, is_platform_file
+from freehold_cli.library.manifests.generated import Output, check_outputs, find_account_folders, is_platform_file
 from freehold_cli.library.manifests.locations import Manifest, Source
-from freehold_cli.library.platform import DEFAULT_OUTPUT, DEFAULT_SOURCE
+from freehold_cli.library.platform import DEFAULT_SOURCE
 
 _KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 _KUSTOMIZE_GROUP = "kustomize.config.k8s.io/"
@@ -93,7 +93,8 @@ def _find_formats(path: Path, *, recursive: bool) -> Iterator[Build]:
         yield Build(path, "kustomization")
     elif path.is_dir() and find_platform(path):
         yield Build(path, _PLATFORM_FORMAT)
-        yield from _find_formats(path / DEFAULT_OUTPUT.parent, recursive=recursive)
+        for folder in find_account_folders(path):
+            yield from _find_formats(folder, recursive=recursive)
     elif recursive and path.is_dir():
         for inner in path.iterdir():
             if not inner.is_symlink():
@@ -101,7 +102,7 @@ def _find_formats(path: Path, *, recursive: bool) -> Iterator[Build]:
 
 
 def find_platform(path: Path) -> Path | None:
-    """Return the directory of the platform.yaml that a path names, or None. Its folder `manifests` is read.
+    """Return the directory of the platform.yaml that a path names, or None. The folders of its accounts are read.
 
     A kustomization or a chart in the directory takes precedence.
     """
@@ -115,7 +116,7 @@ def find_platform(path: Path) -> Path | None:
 def read_outputs(paths: Iterable[Path], *, recursive: bool) -> dict[Path, Output]:
     """Return the outputs of `freehold render` that `read_documents` reads. Raise ManifestError as `check_outputs`."""
     files: list[Path] = []
-    platform_files: list[Path] = []
+    folders: list[Path] = []
     for path in paths:
         is_build_file = path.name in (CHART_FILE, *_KUSTOMIZATION_FILES) and path.is_file()
         root = path.parent if is_build_file else find_platform(path) or path
@@ -124,11 +125,11 @@ def read_outputs(paths: Iterable[Path], *, recursive: bool) -> dict[Path, Output
             continue
         files += (file for file in find_inputs(root, recursive=recursive) if isinstance(file, Path))
         builds = [build for build in find_builds(root, recursive=recursive) if build.format == _PLATFORM_FORMAT]
-        platform_files += (root / build.directory / DEFAULT_SOURCE for build in builds)
-        beside = Path(os.path.normpath(root / ".." / DEFAULT_SOURCE))
-        if root.resolve().name == DEFAULT_OUTPUT.parent.name and is_platform_file(beside):
-            platform_files.append(beside)
-    return check_outputs(files, platform_files)
+        folders += (folder for build in builds for folder in find_account_folders(root / build.directory))
+        above = Path(os.path.normpath(root / ".."))
+        if is_platform_file(above / DEFAULT_SOURCE):
+            folders += (folder for folder in find_account_folders(above) if folder.name == root.resolve().name)
+    return check_outputs(files, folders)
 
 
 def find_inputs(directory: Path, *, recursive: bool) -> Iterator[Path | str]:
@@ -143,8 +144,8 @@ def _find_directory_inputs(directory: Path, *, recursive: bool) -> Iterator[Path
     if file := find_kustomization(directory):
         yield from _find_kustomize_inputs(file, set())
     elif find_platform(directory):
-        if (directory / DEFAULT_OUTPUT.parent).is_dir():
-            yield from _find_directory_inputs(directory / DEFAULT_OUTPUT.parent, recursive=recursive)
+        for folder in filter(Path.is_dir, find_account_folders(directory)):
+            yield from _find_directory_inputs(folder, recursive=recursive)
     elif not is_chart(directory):
         for path in directory.iterdir():
             if not path.is_dir() and path.suffix in _SUFFIXES:
@@ -206,8 +207,8 @@ def _read_path(path: Path, errors: list[str], *, recursive: bool) -> Iterator[Ma
     if str(path) != "-" and find_kustomization(directory):
         yield from _build_kustomization(directory, errors)
     elif platform := find_platform(path):
-        if (platform / DEFAULT_OUTPUT.parent).is_dir():
-            yield from _read_path(platform / DEFAULT_OUTPUT.parent, errors, recursive=recursive)
+        for folder in filter(Path.is_dir, find_account_folders(platform)):
+            yield from _read_path(folder, errors, recursive=recursive)
     elif str(path) == "-" or not path.is_dir():
         yield from _objects(load_documents(path, errors), errors)
     elif is_chart(path):

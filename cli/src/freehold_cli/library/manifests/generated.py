@@ -7,7 +7,7 @@ import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -15,9 +15,10 @@ from freehold import input_files
 from freehold_cli.library.manifests.documents import ManifestError, load_documents, parse_documents
 from freehold_cli.library.manifests.locations import Manifest
 from freehold_cli.library.platform import DEFAULT_OUTPUT, DEFAULT_SOURCE
+from freehold_cli.library.platform.accounts import Account, read_accounts
 from freehold_cli.library.platform.output import source_of
 from freehold_cli.library.platform.render import PlatformError, Rendered, render_file
-from freehold_cli.library.yaml_nodes import FieldPath
+from freehold_cli.library.yaml_nodes import FieldPath, Node, Problem, parse_nodes
 
 _HEADER_BYTES = 8192
 _SOURCE_SUFFIXES = frozenset({".yaml", ".yml", ".pub", ".pem"})
@@ -42,8 +43,37 @@ def is_platform_file(path: Path) -> bool:
     errors: list[str] = []
     documents = [document for document, _ in load_documents(path, errors)]
     if errors or not documents:
-        return _read_header(path.parent / DEFAULT_OUTPUT) is not None
+        return _read_header(path.parent / DEFAULT_OUTPUT) is not None or bool(find_output_folders(path.parent))
     return all(isinstance(fields, dict) and fields.keys().isdisjoint({"kind", "apiVersion"}) for fields in documents)
+
+
+def load_accounts(root: Path, source_name: str = DEFAULT_SOURCE.name) -> tuple[Sequence[Account], Sequence[Problem]]:
+    """Return the accounts of the platform file in a folder, and their errors. All other errors are left to `render`.
+
+    A file that cannot be read has one account, with the default settings.
+    """
+    try:
+        return _parse_accounts(input_files.read_text(root / source_name, input_files.PLATFORM))
+    except OSError:
+        return [Account()], []
+
+
+@lru_cache(maxsize=4)
+def _parse_accounts(text: str) -> tuple[Sequence[Account], Sequence[Problem]]:
+    problems: list[Problem] = []
+    root = parse_nodes(text, [], keeps_blanks=True)
+    return read_accounts(root or Node({}, 1, ""), problems), problems
+
+
+def find_account_folders(root: Path) -> list[Path]:
+    """Return the folder of each account of a platform file. They need not exist."""
+    return [root / name for name in dict.fromkeys(account.folder for account in load_accounts(root)[0])]
+
+
+def find_output_folders(root: Path, source_name: str = DEFAULT_SOURCE.name) -> list[Path]:
+    """Return the folders beside a platform file that have an output of it, whether an account has them or not."""
+    outputs = sorted(root.glob(f"*/{DEFAULT_OUTPUT.name}"))
+    return [file.parent for file in outputs if _read_header(file) == f"../{source_name}"]
 
 
 def is_up_to_date(file: Path, rendered: Rendered) -> bool:
@@ -70,10 +100,11 @@ def _canonical_documents(text: bytes) -> list[str] | None:
     return None
 
 
-def check_outputs(files: Iterable[Path], platform_files: Iterable[Path]) -> dict[Path, Output]:
+def check_outputs(files: Iterable[Path], folders: Iterable[Path]) -> dict[Path, Output]:
     """Render the outputs among some resolved paths again, and return them by their path.
 
-    Each of `platform_files` must have an output. Otherwise its edits would have no effect, and a plan would pass them.
+    The platform file beside each of the `folders` must have an output. Otherwise its edits would have no effect, and a
+    plan would pass them.
 
     Raises:
         ManifestError: An output is missing, out of date or edited, or its platform file is invalid.
@@ -86,8 +117,12 @@ def check_outputs(files: Iterable[Path], platform_files: Iterable[Path]) -> dict
             outputs[file] = _render_unchanged(_shown(file), source)
         except (ManifestError, PlatformError) as error:
             errors += error.errors
-    named = {Path(os.path.normpath(file.parent / source)) for file, source in sources.items()}
-    errors += (_missing_output(path) for path in platform_files if path.parent.resolve() / path.name not in named)
+    named = {(Path(os.path.normpath(file.parent / source)), file.parent.name) for file, source in sources.items()}
+    for folder in folders:
+        platform_file = folder.parent.resolve() / DEFAULT_SOURCE
+        names = {name for path, name in named if path == platform_file}
+        if not names or (folder.name not in names and find_account_folders(folder.parent)[1:]):
+            errors.append(_missing_output(folder.parent / DEFAULT_SOURCE, folder / DEFAULT_OUTPUT.name))
     if errors:
         raise ManifestError(*dict.fromkeys(errors))
     return outputs
@@ -172,8 +207,7 @@ def _render(file: Path, source: str) -> Output:
     return Output(_shown(path), render_file(_shown(path), file, checks_all=False))
 
 
-def _missing_output(source: Path) -> str:
-    file = source.parent / DEFAULT_OUTPUT
+def _missing_output(source: Path, file: Path) -> str:
     if _read_header(file) is not None:
         return f"{source}: no manifest is its output; check that {file} is read, and that its header names this file"
     state = "lacks its header" if file.exists() else "does not exist"
@@ -185,7 +219,8 @@ def _missing_output(source: Path) -> str:
 
 def _render_command(source: Path, file: Path) -> str:
     source_argument = "" if source == DEFAULT_SOURCE else f" {source}"
-    out_option = "" if file == source.parent / DEFAULT_OUTPUT else f" --out {file}"
+    is_default = file.name == DEFAULT_OUTPUT.name and file.parent in find_account_folders(source.parent)
+    out_option = "" if is_default else f" --out {file}"
     return f"`freehold render{source_argument}{out_option}`"
 
 

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from freehold.base.text import format_names
 from freehold.kube.environment import context_namespace
 from freehold_cli.library import console
+from freehold_cli.library.account.expected import expect_account
 from freehold_cli.library.account.login.progress import show_progress
 from freehold_cli.library.account.reader import Progress
 from freehold_cli.library.manifests.documents import ManifestError
@@ -21,13 +22,16 @@ from freehold_cli.library.manifests.loader import (
 from freehold_cli.library.manifests.locations import Manifest
 from freehold_cli.library.manifests.repository import Repository
 from freehold_cli.library.manifests.unread import find_changed_chart_code, find_changed_unread
+from freehold_cli.library.planner.accounts import check_jobs, find_before, find_moves, read_base_accounts
+from freehold_cli.library.planner.inputs import find_planned_repository
 from freehold_cli.library.planner.options import PlanOptions
 from freehold_cli.library.planner.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
 from freehold_cli.library.planner.request import RuleFiles
 from freehold_cli.library.planning.apply_set import ApplySet
 from freehold_cli.library.planning.offline import list_prerequisites, plan_offline
 from freehold_cli.library.planning.output import Plan, Risk, Unknown
-from freehold_cli.library.rules.file import InvalidRules, load_rules
+from freehold_cli.library.platform.accounts import Account
+from freehold_cli.library.rules.file import InvalidRules, Scope, load_rules
 
 _OFFLINE = Unknown("an offline plan does not show the effects on access, data, protection and cost")
 _PARTIAL_PRUNE = (
@@ -47,10 +51,19 @@ class _Input(NamedTuple):
 
 def build_plan(options: PlanOptions, repository: Repository | None, *, is_applied: bool = False) -> Plan:
     """Return the plan, and print its warnings. With `is_applied`, exit with 1 unless it has an apply set."""
-    rules, rule_unknowns = _read_rules(options)
-    namespace = options.namespace or (repository and repository.namespace) or context_namespace(options.context)
+    planned = repository or find_planned_repository(options)
+    check_jobs(planned, options)
+    expected = expect_account(planned, options.account)
+    base_accounts = read_base_accounts(planned, options)
+    rules, unknowns = _read_rules(options, planned, base_accounts)
+    own_namespace = repository.namespace if repository else planned and planned.selected_namespace(options.env)
+    namespace = options.namespace or own_namespace or context_namespace(options.context)
     with show_progress(brief=True) as progress:
         files = _read_input(options, namespace, progress, is_repository=repository is not None)
+        if errors := expected.check_manifests(files.manifests):
+            raise console.fail_all(errors)
+        if planned and files.base is not None:
+            unknowns += find_moves(planned, base_accounts, is_new=not files.base or bool(options.account))
         warnings = [_PARTIAL_PRUNE] if options.prune and not (options.namespace or options.selector) else []
         for warning in warnings:
             console.warning(warning)
@@ -62,11 +75,14 @@ def build_plan(options: PlanOptions, repository: Repository | None, *, is_applie
             from freehold_cli.library.planner.online import plan_online  # noqa: PLC0415  # An offline plan needs no client.
 
             apply_set = _find_apply_set(files, repository, namespace, is_required=is_applied) if repository else None
-            plan = plan_online(files.manifests, files.base, rules, options, progress, apply_set)
+            plan = plan_online(files.manifests, files.base, rules, options, progress, apply_set, expected=expected)
     for warning in plan.warnings:
         console.warning(warning)
     return replace(
-        plan, warnings=[*warnings, *plan.warnings], unknowns=[*plan.unknowns, *files.unknowns, *rule_unknowns]
+        plan,
+        warnings=[*warnings, *plan.warnings],
+        unknowns=[*plan.unknowns, *files.unknowns, *unknowns],
+        declared_account=expected.name if expected.is_declared else "",
     )
 
 
@@ -87,13 +103,22 @@ def _find_apply_set(files: _Input, repository: Repository, namespace: str, *, is
     return None
 
 
-def _read_rules(options: PlanOptions) -> tuple[RuleFiles, list[Unknown]]:
+def _read_rules(
+    options: PlanOptions, repository: Repository | None, base: Sequence[Account] | None
+) -> tuple[RuleFiles, list[Unknown]]:
     """Read the rules of both branches. Exit with 1 if the plan's own are invalid.
 
-    Invalid rules of the base are only an unknown, or no pull request could correct them.
+    Invalid rules of the base are only an unknown, or no pull request could correct them. A rule of the base also
+    applies by the environments of the base, so renaming one does not lift it.
     """
+    scope = base_scope = None
+    if repository:
+        account = repository.account
+        before = find_before(account, base) or account
+        scope = repository.rules_scope
+        base_scope = Scope((*account.environments, *before.environments), others=None)
     try:
-        own = load_rules(options.rules) if options.rules else None
+        own = load_rules(options.rules, scope) if options.rules else None
     except InvalidRules as error:
         raise console.fail_all(error.errors) from error
     if options.base_rules is None:
@@ -101,7 +126,7 @@ def _read_rules(options: PlanOptions) -> tuple[RuleFiles, list[Unknown]]:
     if not options.base_rules.is_file():
         raise console.fail(f"--base-rules {options.base_rules} is not a file; omit it if the base has no rules")
     try:
-        return RuleFiles(own, load_rules(options.base_rules)), []
+        return RuleFiles(own, load_rules(options.base_rules, base_scope)), []
     except InvalidRules as error:
         message = f"the rules of the base are invalid, and are not checked: {error.errors[0]}"
         return RuleFiles(own), [Unknown(message, frozenset({Risk.GAINS_ACCESS}))]

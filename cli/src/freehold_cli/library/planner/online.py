@@ -18,13 +18,15 @@ from freehold.kube.client import KubeClient
 from freehold.kube.configuration import ConfigException
 from freehold.kube.environment import has_cluster
 from freehold.kube.errors import Forbidden, NotServed
-from freehold.kube.objects import Key, Object
+from freehold.kube.getter import live_getter
+from freehold.kube.objects import NAMESPACES, Key, Object
 from freehold.snowflake.client.errors import ConfigurationError
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold.snowflake.provider.login_policy import LoginPolicy
 from freehold_cli.library import console
+from freehold_cli.library.account.expected import ExpectedAccount
 from freehold_cli.library.account.login.connections import ConnectionNotFound, load_connection
 from freehold_cli.library.account.nightly import load_nightly
 from freehold_cli.library.account.reader import Progress
@@ -54,10 +56,12 @@ def plan_online(
     options: PlanOptions,
     progress: Progress,
     apply_set: ApplySet | None = None,
+    *,
+    expected: ExpectedAccount,
 ) -> Plan:
     """Return the plan in a kubeconfig context, or without a kubeconfig in the account of a local connection.
 
-    Exit with 1 if the cluster or the connection cannot be read.
+    Exit with 1 if the cluster or the connection cannot be read, or is not of the `expected` account.
     """
     request = PlanRequest(
         manifests,
@@ -72,7 +76,12 @@ def plan_online(
         rules=rules,
         nightly=load_nightly(options.nightly, utc_now()),
         progress=progress,
+        expected=expected,
     )
+    if file := request.nightly.file:
+        subject = f"--nightly {options.nightly}"
+        if error := expected.check_account(subject, file.account, file.account_key, f"use the file of {expected.name}"):
+            raise console.fail(error)
     plan = _plan_with_login(request, options, apply_set)
     if options.nightly and request.nightly.problem:
         warning = f"{request.nightly.problem}; the plan does not use it. Write one with `freehold report --nightly-out`"
@@ -98,6 +107,7 @@ def _plan_with_login(request: PlanRequest, options: PlanOptions, apply_set: Appl
 async def _plan_in_cluster(request: PlanRequest, apply_set: ApplySet | None, cluster: KubeClient) -> Plan:
     """Plan a request. Exit with 1 if kinds of its manifests, or one that they refer to, have no CRD."""
     try:
+        await _check_namespaces(request, cluster)
         if apply_set:
             ignored = () if apply_set.is_required else (Forbidden,)
             with suppress(*ignored), request.progress.single(READING_CLUSTER):
@@ -108,6 +118,18 @@ async def _plan_in_cluster(request: PlanRequest, apply_set: ApplySet | None, clu
         if message := await explain_missing_kinds(cluster, kinds):
             raise console.fail(message) from error
         raise
+
+
+async def _check_namespaces(request: PlanRequest, cluster: KubeClient) -> None:
+    """Exit with 1 if the cluster lacks the namespace of one of several accounts. It is then that of another account."""
+    if not request.expected.others:
+        return
+    declared = {key.name for key in request.declared if key.kind == NAMESPACES.kind}
+    for name in sorted({key.namespace for key in request.declared} - declared - {""}):
+        with suppress(Forbidden):
+            if await live_getter(cluster)(NAMESPACES, "", name) is None:
+                remedy = f"use the --context of {request.expected.name}, or create the namespace"
+                raise console.fail(f"the cluster has no namespace {name}; {remedy}")
 
 
 async def _plan_with_renames(request: PlanRequest, cluster: KubeClient) -> Plan:

@@ -11,12 +11,14 @@ import typer
 
 from freehold.snowflake.provider.hosts import DEFAULT_ALLOWED_HOSTS
 from freehold_cli.library.options import (
+    ACCOUNT,
     CONNECTION,
     OUTPUT,
     RULES,
     VERBOSE,
     AllowedHostsOption,
     ContextOption,
+    EnvOption,
     InputOptions,
     NamespaceOption,
     NightlyOption,
@@ -42,6 +44,12 @@ class PlanOptions(InputOptions):
     ] = None
     recursive: RecursiveOption = False
     namespace: NamespaceOption = None
+    env: EnvOption = None
+    account: Annotated[str | None, ACCOUNT.option("Exit with 1 if the manifests or the login are of another.")] = None
+    gated_accounts: Annotated[
+        int | None,
+        typer.Option(metavar="NUMBER", min=1, help="Exit with 1 if platform.yaml has more accounts than a gate plans."),
+    ] = None
     output: Annotated[PlanFormat, OUTPUT.option()] = PlanFormat.TEXT
     prune: Annotated[
         bool,

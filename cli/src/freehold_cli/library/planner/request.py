@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from freehold.kube.objects import Key
 from freehold.snowflake.provider.login_policy import LoginPolicy
+from freehold_cli.library.account.expected import ExpectedAccount
 from freehold_cli.library.account.nightly import Nightly
 from freehold_cli.library.account.reader import Progress
 from freehold_cli.library.manifests.loader import manifest_key
@@ -74,6 +75,7 @@ class PlanRequest:
     rules: RuleFiles = field(default_factory=RuleFiles)
     nightly: Nightly = field(default_factory=Nightly)
     progress: Progress = field(default_factory=Progress)
+    expected: ExpectedAccount = field(default_factory=ExpectedAccount)
 
     @cached_property
     def declared(self) -> Manifests:

@@ -401,7 +401,8 @@ class Plan:
     The plan of a repository has the `inventory` of its apply set. `replaced` has the new resource of each renamed
     manifest, with the one that it replaces. `kept_roles` names the removed roles that another resource still gives.
     `accounts` has the names of the Snowflake accounts. `other_writes` are the resources that `freehold apply` writes
-    although no entry shows a change, each with its difference.
+    although no entry shows a change, each with its difference. `declared_account` is the one that the platform file
+    or an option names.
     """
 
     entries: Sequence[PlanEntry]
@@ -420,6 +421,7 @@ class Plan:
     replaced: Mapping[Key, Key] = field(default_factory=dict)
     kept_roles: Sequence[str] = ()
     accounts: Sequence[str] = ()
+    declared_account: str = ""
     other_writes: Mapping[Ref, str] = field(default_factory=dict)
 
     @property

@@ -12,8 +12,9 @@ from typing import Any
 from freehold.api.access import WILDCARD
 from freehold.base.identifiers import InvalidName, is_email_address, join_exact, needs_quotes, quote
 from freehold.snowflake.grants.expiration import parse_until
+from freehold_cli.library.platform.accounts import PLACEHOLDER
 from freehold_cli.library.platform.declarations import Platform
-from freehold_cli.library.platform.environments import PLACEHOLDER, Entry
+from freehold_cli.library.platform.environments import Entry
 from freehold_cli.library.platform.resources import Resource
 from freehold_cli.library.resource_names import object_name
 from freehold_cli.library.yaml_nodes import Problem

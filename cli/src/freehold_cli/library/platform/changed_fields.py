@@ -7,8 +7,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from freehold.base.text import suggest
+from freehold_cli.library.platform.accounts import PLACEHOLDER
 from freehold_cli.library.platform.declarations import Platform
-from freehold_cli.library.platform.environments import PLACEHOLDER, Entry
+from freehold_cli.library.platform.environments import Entry
 from freehold_cli.library.platform.file import check_placeholder
 from freehold_cli.library.platform.overrides import granted_roles, with_inherited
 from freehold_cli.library.platform.resources import Resource

@@ -11,10 +11,12 @@ from itertools import chain, islice, pairwise, product
 from freehold.api.access import WILDCARD, matches
 from freehold.base.identifiers import InvalidName, join_exact, split_exact, unquote
 from freehold.base.text import suggest
+from freehold_cli.library.platform.accounts import PLACEHOLDER, Account, read_accounts
 from freehold_cli.library.platform.defaults import Defaults
-from freehold_cli.library.platform.environments import PLACEHOLDER, Entry, Environments
+from freehold_cli.library.platform.environments import Entry
 from freehold_cli.library.platform.file import EXCEPT_REMEDY
 from freehold_cli.library.platform.plan_user import PLAN_ROLE, PLAN_USER, plan_entries
+from freehold_cli.library.platform.projection import SECTIONS, LeftOut, project
 from freehold_cli.library.yaml_nodes import MAX_ERRORS, Node, Problem
 
 DEFAULT_PARENT = "SYSADMIN"
@@ -26,16 +28,14 @@ _SECTION_BY_LIST = {
     "write": "schemas",
     "inherits": "roles",
 }
-_NAMING_FIELDS = frozenset({
-    "warehouses", "createSchemas", "inherits", "parentRole", "roles", "role", "defaultRole", "defaultWarehouse",
-})  # fmt: skip
-_SETTINGS = ("namespace", "providerRef", "useRole", "parentRole", "planUser", "existing", "import")
 _OF_OWNED_ROLE = ("adopt", "comment", "useRole", "previousName", "deletionPolicy", "access", "annotations")
 
 
 @dataclass(frozen=True)
 class Platform:
-    """A platform file without `<env>`. `settings` has the top-level fields that are not sections of entries.
+    """The part of a platform file that is in one account, without `<env>`.
+
+    `settings` has the top-level fields that are not sections of entries.
 
     The roles and the service users have their `defaults`, because other entries depend on their fields.
     """
@@ -47,6 +47,7 @@ class Platform:
     roles: Mapping[str, Entry]
     people: Mapping[str, Entry]
     service_users: Mapping[str, Entry]
+    left_out: LeftOut
 
     def existing(self, section: str) -> dict[str, Node]:
         """Return the items of a list in `existing`, by name."""
@@ -85,16 +86,13 @@ class Platform:
         return grants
 
 
-def read_platform(root: Node, problems: list[Problem]) -> Platform:
-    """Return the entries of a parsed file. Add each error to `problems`."""
-    quoted = {key for section in ("databases", "warehouses", "roles") for key in root.get(section).fields}
-    quoted |= {key.replace(PLACEHOLDER, item.value) for key in quoted for item in root.get("environments").items}
-    root = _without_quotes(root, {key for key in quoted if unquote(key) != key})
-    environments = Environments(root, problems)
-    settings = environments.expand(root.at({key: root.fields[key] for key in _SETTINGS if key in root.fields}))
-    sections = ("databases", "warehouses", "roles", "people", "serviceUsers")
-    defaults = Defaults(root.get("defaults"), environments)
-    platform = Platform(settings, defaults, *(environments.entries(root.get(section)) for section in sections))
+def read_platform(root: Node, problems: list[Problem], account: Account | None = None) -> Platform:
+    """Return the entries that a parsed file has for an account, by default its first. Add each error to `problems`."""
+    account = account or read_accounts(root, problems)[0]
+    own = project(root, account, problems)
+    databases, warehouses, roles, people, service_users = (own.sections[section] for section in SECTIONS)
+    defaults = own.defaults
+    platform = Platform(own.settings, defaults, databases, warehouses, roles, people, service_users, own.left_out)
     platform = _with_plan_user(platform, problems)
     platform = replace(
         platform,
@@ -104,23 +102,10 @@ def read_platform(root: Node, problems: list[Problem]) -> Platform:
     problems += _repeated_objects(platform)
     problems += _repeated_memberships(platform)
     problems += _fields_of_existing_roles(platform)
-    problems += _undeclared_names(platform, _patterns_by_name(root))
+    problems += _undeclared_names(platform, _patterns_by_name(root, account))
+    problems += _left_out_references(platform)
     problems += islice(_cycles(platform), MAX_ERRORS)
     return platform
-
-
-def _without_quotes(node: Node, quoted: Collection[str], field: str = "") -> Node:
-    """Return a value that names each entry exactly, also where it repeats the quotes of a key such as `"my role"`."""
-    if not quoted or field in ("existing", "import"):
-        return node
-    if isinstance(node.value, dict):
-        fields = node.fields.items()
-        is_people = node.path == "people"
-        return node.at({key: _without_quotes(child, quoted, "roles" if is_people else key) for key, child in fields})
-    if isinstance(node.value, list):
-        return node.at([_without_quotes(item, quoted, field) for item in node.items])
-    is_quoted = (field in _NAMING_FIELDS and node.value in quoted) or field == "previousName"
-    return node.at(unquote(node.value)) if is_quoted and isinstance(node.value, str) else node
 
 
 def _with_plan_user(platform: Platform, problems: list[Problem]) -> Platform:
@@ -177,13 +162,13 @@ def _repeated_memberships(platform: Platform) -> Iterator[Problem]:
             yield role.problem(f"{user} gets {role.value} twice, with different ends; remove one")
 
 
-def _patterns_by_name(root: Node) -> dict[str, str]:
+def _patterns_by_name(root: Node, account: Account) -> dict[str, str]:
     """Return a pattern such as BUILD_* for each name that an entry such as BUILD_<env> gives."""
     keys = (key for section in ("databases", "warehouses", "roles") for key in root.get(section).fields)
     return {
-        key.replace(PLACEHOLDER, environment.value): key.replace(PLACEHOLDER, WILDCARD)
+        key.replace(PLACEHOLDER, environment): key.replace(PLACEHOLDER, WILDCARD)
         for key in keys
-        for environment in root.get("environments").items
+        for environment in account.environments
     }
 
 
@@ -207,6 +192,8 @@ def _undeclared_names(platform: Platform, patterns: Mapping[str, str]) -> Iterat
         "schemas": {*_schemas(platform), *platform.existing("schemas")},
     }
     known["schemas"] |= {join_exact((name, WILDCARD)) for name in platform.existing("sharedDatabases")}
+    for section, names in known.items():
+        names.update(platform.left_out[section])  # `_left_out_references` has the better message.
     uses: dict[tuple[str, str], list[Node]] = {}
     inverted = {person.node.path: person for person in platform.people.values() if _is_inverted(person, known["roles"])}
     for person in inverted.values():
@@ -223,6 +210,46 @@ def _undeclared_names(platform: Platform, patterns: Mapping[str, str]) -> Iterat
     for items, message in islice(errors, MAX_ERRORS + 1):
         yield from (item.problem(message) for item in items)
     yield from _unmatched_exceptions(platform, known)
+
+
+def _left_out_references(platform: Platform) -> Iterator[Problem]:
+    """Yield an error for each use of an entry that is left out, other than access to it, which is left out too.
+
+    A role with `parentRole: LEADS` would otherwise be granted to any role of that name that the account has.
+    """
+    if not any(platform.left_out.values()):
+        return
+    for section, item in _references(platform):
+        text = item.value if isinstance(item.value, str) else ""
+        name = unquote(text.partition(".")[0] if section == "databases" else text)
+        if listed := platform.left_out[section].get(name):
+            yield item.problem(
+                f"{name} is left out by `environments` on line {listed.line}; set this field under `in`, for the "
+                f"environments that have {name}"
+            )
+
+
+def _references(platform: Platform) -> Iterator[tuple[str, Node]]:
+    """Yield each field that names an entry without giving access to it, with the section of that entry."""
+    objects = {"databases": platform.databases, "schemas": _schemas(platform), "warehouses": platform.warehouses}
+    nodes = [
+        platform.defaults.add_to(entry, section).node for section in objects for entry in objects[section].values()
+    ]
+    nodes += (entry.node for entry in (*platform.roles.values(), *platform.service_users.values()))
+    for node in (platform.settings, *nodes):
+        further = node.get("grants")
+        members = further.get("members")
+        roles = (node.get("useRole"), further.get("useRole"), node.get("defaultRole"), node.get("parentRole"))
+        yield from (("roles", item) for item in (*roles, *node.get("groups").items, *members.get("roles").items))
+        yield from (("warehouses", node.get(key)) for key in ("defaultWarehouse", "fallbackWarehouse"))
+        yield "databases", node.get("defaultNamespace")
+        temporary = (item.get("name") for item in members.get("temporaryUsers").items)
+        yield from (("serviceUsers", item) for item in (*members.get("users").items, *temporary))
+    for database in platform.databases.values():
+        yield "databases", database.node.get("cloneFrom").get("name")
+    for schema in objects["schemas"].values():
+        source = schema.node.get("cloneFrom").get("name")
+        yield from (("databases", source), ("schemas", source))
 
 
 def _is_inverted(person: Entry, roles: Collection[str]) -> bool:

@@ -23,6 +23,7 @@ from freehold.snowflake.planner.grants.rule import parse_rule
 from freehold.snowflake.sql.bindings import canonical_privilege
 from freehold_cli.library.git import Change
 from freehold_cli.library.platform import DEFAULT_SOURCE
+from freehold_cli.library.platform.accounts import Account
 from freehold_cli.library.platform.declarations import read_platform
 from freehold_cli.library.platform.resources import ACCOUNT_GRANT, Resource, build_resources
 from freehold_cli.library.yaml_nodes import Node
@@ -76,14 +77,16 @@ class DeclaringLines:
         without_line: The text for a grant that has no line.
     """
 
-    def __init__(self, root: Node, changes: Mapping[int, Change], now: datetime) -> None:
+    def __init__(
+        self, root: Node, changes: Mapping[int, Change], now: datetime, account: Account | None = None
+    ) -> None:
         """`changes` has the committed lines, by number. A membership that has ended by `now` is not declared."""
         self._selectors = defaultdict[tuple[Grantee, Parts, str], list[tuple[Selector, Callable[[], Line]]]](list)
         self._changes = changes
         self._now = now
         self.without_line = f"not in {DEFAULT_SOURCE}"
         self._unindexed = defaultdict[Parts, list[Resource]](list)
-        for resource in build_resources(read_platform(root, []), lambda _: "", []):
+        for resource in build_resources(read_platform(root, [], account), lambda _: "", []):
             self._unindexed[resource.parts].append(resource)
 
     def _index(self, role: Parts) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from freehold_cli.library.platform.environments import Entry, Environments
-from freehold_cli.library.yaml_nodes import Node
+from freehold_cli.library.yaml_nodes import Node, overlay
 
 
 @dataclass(frozen=True)
@@ -22,11 +22,4 @@ class Defaults:
             defaults = defaults.at({key: child for key, child in defaults.fields.items() if key == "types"})
         if not defaults.fields or entry.node.get("defaults").value is False:
             return entry
-        return replace(entry, node=self.environments.expand(_overlay(defaults, entry.node), entry.environment))
-
-
-def _overlay(default: Node, own: Node) -> Node:
-    """Return a value with its default. Maps are merged by key. Any other value replaces it, also a list or null."""
-    if not (isinstance(default.value, dict) and isinstance(own.value, dict)):
-        return own
-    return own.at(default.fields | {key: _overlay(default.get(key), child) for key, child in own.fields.items()})
+        return replace(entry, node=self.environments.expand(overlay(defaults, entry.node), entry.environment))

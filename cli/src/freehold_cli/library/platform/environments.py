@@ -1,4 +1,4 @@
-"""The expansion of `<env>` and `in`, after which each entry declares one object."""
+"""The expansion of `<env>`, `in` and `environments` for one account, after which each entry declares one object."""
 
 from __future__ import annotations
 
@@ -9,9 +9,10 @@ import yaml
 
 from freehold.base.identifiers import unquote
 from freehold.base.text import suggest
+from freehold_cli.library.platform.accounts import PLACEHOLDER, Account
 from freehold_cli.library.yaml_nodes import Node, Problem
 
-PLACEHOLDER = "<env>"
+_PROMOTES = "To remove the {0}, delete all of it: without `environments`, it would be in every environment"
 
 
 @dataclass(frozen=True)
@@ -19,7 +20,8 @@ class Entry:
     """One object of the file. `node` has its fields, and `schemas` the entries that a database lists.
 
     `environment` is the value of `<env>` in the entry, or None if the entry is the same in all. `is_quoted` is
-    True if the file has the name in double quotes.
+    True if the file has the name in double quotes. `left_out_by` is its field `environments` if that lacks the
+    environment or the account.
     """
 
     name: str
@@ -27,6 +29,7 @@ class Entry:
     schemas: tuple[Entry, ...] = ()
     environment: str | None = None
     is_quoted: bool = False
+    left_out_by: Node | None = None
 
     @property
     def is_taken_over(self) -> bool:
@@ -71,16 +74,12 @@ def _format_lists(lists: dict[str, Node], keys: tuple[str, ...]) -> str:
 
 
 class Environments:
-    """The environments of a file. Its methods add each error to `problems`."""
+    """The environments of one account. Its methods add each error to `problems`."""
 
-    def __init__(self, root: Node, problems: list[Problem]) -> None:
+    def __init__(self, account: Account, problems: list[Problem]) -> None:
         self._problems = problems
-        self._names: list[str] = []
-        for item in root.get("environments").items:
-            if item.value in self._names:
-                problems.append(item.problem(f"{item.value} is given twice; remove one"))
-            else:
-                self._names.append(item.value)
+        self._names = account.environments
+        self._all_names = (*account.environments, *account.other_environments)
 
     def entries(self, section: Node, environment: str | None = None) -> dict[str, Entry]:
         """Return the entries of a section by name. `environment` is that of the database that lists them."""
@@ -89,7 +88,9 @@ class Environments:
             for own in self._environments_of(key, node, environment):
                 entry = self._entry(key, node, own)
                 first = entries.setdefault(entry.name, entry)
-                if first is not entry:
+                if first.left_out_by:
+                    entries[entry.name] = entry
+                elif first is not entry and not entry.left_out_by:
                     message = f"{first.node.path} on line {first.node.line} also declares {entry.name}"
                     self._problems.append(node.problem(f"{message}; keep one, and use `in` for one environment"))
         return entries
@@ -102,6 +103,8 @@ class Environments:
             return node.at([copy for item in node.items for copy in self._expand_item(item, environment)])
         if not (isinstance(node.value, str) and PLACEHOLDER in node.value):
             return node
+        if environment is None and len(self._names) == 1:
+            environment = self._names[0]
         if environment is None:
             message = f"{PLACEHOLDER} means all environments here, but the field takes one value"
             self._problems.append(node.problem(f"{message}; name one, or put {PLACEHOLDER} in the name of the entry"))
@@ -110,7 +113,33 @@ class Environments:
 
     def _expand_item(self, item: Node, environment: str | None) -> Iterator[Node]:
         for own in self._environments_of(repr(item.plain()), item, environment):
-            yield self.expand(item, own)
+            if "role" not in item.fields or "environments" not in item.fields:
+                yield self.expand(item, own)
+            elif self._is_included(item.get("environments"), own, "role from the list"):
+                fields = {key: child for key, child in item.fields.items() if key != "environments"}
+                yield self.expand(item.at(fields) if "until" in fields else fields["role"], own)
+
+    def _is_included(self, listed: Node, environment: str | None, noun: str) -> bool:
+        """Return True if a field `environments` has the environment, or for None those of the account."""
+        names = [item.value for item in listed.items]
+        if not names:
+            self._problems.append(listed.problem(f"is empty; name an environment. {_PROMOTES.format(noun)}"))
+        for item in listed.items:
+            if item.value not in self._all_names:
+                hint = suggest(item.value, self._all_names) or "; correct it."
+                self._problems.append(
+                    item.problem(f"{item.value} is not in environments{hint} {_PROMOTES.format(noun)}")
+                )
+        if environment is not None:
+            return environment in names
+        included = [name for name in self._names if name in names]
+        if included and len(included) < len(self._names):
+            self._refuse_difference(listed, "list all of them or none")
+        return bool(included)
+
+    def _refuse_difference(self, place: Node, remedy: str) -> None:
+        cause = f"the entry is the same in all environments of an account, here {' and '.join(self._names)}"
+        self._problems.append(place.problem(f"{cause}; {remedy}, or put {PLACEHOLDER} in its name"))
 
     def _environments_of(self, text: str, place: Node, environment: str | None) -> list[str | None]:
         if environment is not None or PLACEHOLDER not in text:
@@ -124,12 +153,15 @@ class Environments:
         if not isinstance(node.value, dict):  # the roles of a person
             return Entry(name, self.expand(node, environment))
         self._check_refinements(node.get("in"), environment)
+        listed = node.fields.get("environments")
+        if listed and not self._is_included(listed, environment, "entry"):
+            return Entry(unquote(name), node.at({}), environment=environment, left_out_by=listed)
         refined = self._with_schema_map(node)
-        if environment is not None and environment in node.get("in").fields:
-            refinement = node.get("in").fields[environment]
-            self._check_merge(refined, refinement, environment, ())
+        own = environment or next(iter(self._names), "")
+        if refinement := node.get("in").fields.get(own):
+            self._check_merge(refined, refinement, own, ())
             refined = merge(refined, self._with_schema_map(refinement))
-        fields = {field: child for field, child in refined.fields.items() if field not in ("in", "schemas")}
+        fields = {key: child for key, child in refined.fields.items() if key not in ("in", "environments", "schemas")}
         schemas = self.entries(refined.get("schemas"), environment)
         expanded = self.expand(node.at(fields), environment)
         return Entry(unquote(name), expanded, tuple(schemas.values()), environment, is_quoted=unquote(name) != name)
@@ -147,7 +179,7 @@ class Environments:
         elif isinstance(base.value, list) and isinstance(override.value, list):
             shared, own = self.expand(base, environment), self.expand(override, environment)
             if not set(map(_item_name, shared.items)) <= set(map(_item_name, own.items)):
-                lists = {name: own if name == environment else self.expand(base, name) for name in self._names}
+                lists = {name: own if name == environment else self._format(base, name) for name in self._all_names}
                 message = (
                     f"could add to the list on line {base.line} or replace it. To replace it, remove that list and "
                     f"write `in: {_format_lists(lists, keys)}`. To add to it, repeat its items here"
@@ -155,6 +187,10 @@ class Environments:
                 self._problems.append(override.problem(message))
         for key, child in override.fields.items():
             self._check_merge(base.get(key), child, environment, (*keys, key))
+
+    def _format(self, items: Node, environment: str) -> Node:
+        """Return a list as an environment of any account has it."""
+        return Environments(Account(None, (environment,), self._all_names), []).expand(items, environment)
 
     def _is_subset(self, override: Node, base: Node, environment: str) -> bool:
         """Return True for an empty map, or for a list that has some of the schemas in `base` and no others."""
@@ -164,12 +200,12 @@ class Environments:
         return {repr(item.value) for item in self.expand(override, environment).items} < set(map(repr, names))
 
     def _check_refinements(self, refinements: Node, environment: str | None) -> None:
-        if refinements.fields and environment is None:
-            remedy = f"put {PLACEHOLDER} in its name, or move the fields out of `in`"
-            self._problems.append(refinements.problem(f"the entry is the same in all environments; {remedy}"))
+        own = [refinements.get(name).written() for name in self._names]
+        if environment is None and any(fields != own[0] for fields in own):
+            self._refuse_difference(refinements, "give each the same fields")
         for name, refinement in refinements.fields.items():
-            if name not in self._names:
-                hint = suggest(name, self._names) or "; add it there, or remove these fields"
+            if name not in self._all_names:
+                hint = suggest(name, self._all_names) or "; add it there, or remove these fields"
                 self._problems.append(refinement.problem(f"{name} is not in environments{hint}"))
 
     def _with_schema_map(self, entry: Node) -> Node:

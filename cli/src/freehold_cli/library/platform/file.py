@@ -16,13 +16,14 @@ from freehold.base.text import closest, suggest
 from freehold.catalog.crd import build_crd
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.common.sizes import SIZE
+from freehold_cli.library.platform.accounts import SETTINGS
 from freehold_cli.library.yaml_nodes import Blank, Node, Problem, Unreadable, parse_nodes
 
 Schema = dict[str, Any]
 
 _SET_BY_POSITION = {
     "name": "the key of the entry is its name",
-    "providerRef": "one file is one account, so set it at the top of the file",
+    "providerRef": "it applies to a whole account, so set it at the top of the file, or in environments",
     "databaseName": "a schema belongs to the database that lists it",
     "databaseRef": "a schema belongs to the database that lists it",
 }
@@ -51,6 +52,7 @@ _NO_DEFAULT = {
     "defaults": "set it on the entries that get no defaults",
     **dict.fromkeys(("adopt", "existing"), "set it on the entries whose objects exist"),
     "in": "use <env> in the value, or `in` on the entries",
+    "environments": "set it on the entries that are not in all environments",
 }
 """The fields of an entry that `defaults` does not take, each with the remedy."""
 _TYPES: Mapping[str, tuple[type, str]] = {
@@ -62,6 +64,7 @@ _TYPES: Mapping[str, tuple[type, str]] = {
 }
 _PLACEHOLDER = re.compile(r"\$?\{\{? ?\.?env(?:ironment)? ?\}\}?|\$env\b|< ?env(?:ironment)? ?>", re.IGNORECASE)
 _MAP_HINTS = {
+    "environments": "to give environments their settings, write a map, as in `environments: {DEV: {account: NAME}}`",
     "people.*": "people are never created, so set fields such as defaultRole in the identity provider or in a "
     "User manifest",
     "roles.*.warehouses": "for a level or an exception, move the item to grants.warehouses",
@@ -70,7 +73,7 @@ _MAP_HINTS = {
     "roles.*.createSchemas": "for a level or an exception, move the item to grants.databases",
 }
 _LIST_HINTS = {
-    "*.in": "it maps an environment to its fields. For an entry in one environment, write that in place of <env>",
+    "*.in": "it maps an environment to its fields. For an entry in only some, write `environments: [DEV]`",
     "databases.schemas": "to list the schemas of a database, indent this line under it",
     "serviceUsers.*": "write {roles: [ROLE], publicKeyFile: FILE}",
 }
@@ -146,7 +149,12 @@ def _entry(kind: str, **own_fields: Schema) -> Schema:
         "defaults": _flag(defaults),
     }
     refinements = "Fields for one environment, by its name. They win, and schemas are merged by name."
-    return _object({**fields, "in": _map(refinements, _object(fields))}, title=kind)
+    selection = {"in": _map(refinements, _object(fields)), "environments": _environments("the entry exists")}
+    return _object({**fields, **selection}, title=kind)
+
+
+def _environments(subject: str) -> Schema:
+    return _names(f"The environments in which {subject}. Defaults to all.")
 
 
 def _parent_role(default: str) -> Schema:
@@ -198,8 +206,9 @@ def _memberships(description: str) -> Schema:
     fields = {
         "role": _text("Name of the role."),
         "until": _text("Time at which the user loses the role, with a time zone, such as 2027-01-08T17:00:00Z."),
+        "environments": _environments("the user has the role"),
     }
-    items = _object(fields, type=["string", "object"], required=["role", "until"])
+    items = _object(fields, type=["string", "object"], required=["role"], minProperties=2)
     return {"description": description, "type": "array", "items": items}
 
 
@@ -247,12 +256,12 @@ def _file_schema() -> Schema:
         "serviceUsers": service_user,
     }
     fields = {
+        "account": _text("The account, as ORGANIZATION-ACCOUNT or as its locator. Commands refuse any other."),
         "namespace": _text("Kubernetes namespace of the resources. Defaults to the one that they are applied to."),
         "applySet": _text(
             "Name of the ConfigMap that records what `freehold apply` has applied. Each repository in a namespace "
             "needs its own. Defaults to platform."
         ),
-        "environments": _names("Values of <env>. An entry whose name has <env> exists once for each."),
         "providerRef": kind_fields("Database")["providerRef"],
         "useRole": _text("Role that owns and manages the objects. Defaults to the role of the ProviderConfig."),
         "parentRole": _parent_role("SYSADMIN"),
@@ -272,7 +281,22 @@ def _file_schema() -> Schema:
             selection, type=["object", "null"], description="The selection that each `freehold import` uses."
         ),
     }
-    return _object(fields)
+    return _object({"environments": _environment_map(fields), **fields})
+
+
+def _environment_map(top_level: Mapping[str, Schema]) -> Schema:
+    """Return the schema of the top-level `environments`. A null cancels a setting of the file."""
+    settings = {key: top_level[key] for key in SETTINGS}
+    for key in ("useRole", "planUser"):
+        settings[key] = {**settings[key], "type": [*_types(settings[key]), "null"]}
+    folder = _text("Folder for the manifests of the account, beside the platform file. Defaults to manifests.")
+    return {
+        "description": "Values of <env>. An entry whose name has <env> exists once for each. A list means one account. "
+        "A map gives each its account, and overrides the settings of the file for that account.",
+        "type": ["array", "object"],
+        "items": {"type": "string"},
+        "additionalProperties": _object({**settings, "folder": folder}),
+    }
 
 
 def json_schema() -> str:
@@ -311,9 +335,6 @@ def parse_file(text: str, problems: list[Problem]) -> Node | None:
         problems.append(Problem(1, "the file is empty; restore it, or write `roles: {}` to declare nothing"))
         return None
     checked = check_file(root, problems)
-    apply_set = root.get("applySet")
-    if isinstance(apply_set.value, str) and not re.fullmatch(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", apply_set.value):
-        problems.append(apply_set.problem(f"{apply_set.value!r} is invalid; use lower-case letters, digits and -"))
     sections = _file_schema()["properties"]
     # With `role:` for `roles:`, each use of a role would be a further error.
     has_misspelled_section = any(closest(key, sections) for key in root.fields if key not in sections)
@@ -413,9 +434,11 @@ def _check_fields(node: Node, schema: Schema, problems: list[Problem]) -> Node |
             fields[_with_placeholder(key, child, problems)] = checked
         elif values and "properties" in values:
             fields[key] = child.at({})  # The entry still declares its name.
-    if missing := [name for name in schema.get("required", ()) if name not in fields]:
+    missing = [name for name in schema.get("required", ()) if name not in fields]
+    if missing or len(fields) < schema.get("minProperties", 0):
         if node.fields.keys() == fields.keys():
-            problems.append(node.problem(f"{missing[0]} is required; write {{role: NAME, until: TIME}}, or only NAME"))
+            required = missing[0] if missing else "until"
+            problems.append(node.problem(f"{required} is required; write {{role: NAME, until: TIME}}, or only NAME"))
         return None
     return node.at(fields)
 
@@ -435,6 +458,8 @@ def _unknown_field_hint(key: str, schema: Schema) -> str:
         return "; move it into grants"
     if schema.get("title") == "AccountRole" and key == "except":
         return "; put it on an item in grants, as in grants: {schemas: [{name: DB.*, level: Read, except: [DB.S]}]}"
+    if schema is _file_schema() and key == "folder":
+        return "; set it on an environment, as in `environments: {PROD: {folder: NAME}}`"
     if schema is _file_schema() and key in kind_fields("Database"):
         return "; set it on each entry that needs it, or in defaults"
     if "title" in schema and key.isupper() and not closest(key, schema["properties"]):

@@ -22,6 +22,8 @@ from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.model.touched import dotted_names, name_warnings
 from freehold.snowflake.planner.statements import render_errors
 from freehold.snowflake.sql.privileges import SYSTEM_ROLES
+from freehold_cli.library.platform import DEFAULT_OUTPUT
+from freehold_cli.library.platform.accounts import DEFAULT_FOLDER, Account, read_accounts
 from freehold_cli.library.platform.additions import check_additions
 from freehold_cli.library.platform.changed_fields import check_changed_fields
 from freehold_cli.library.platform.declarations import Platform, read_platform
@@ -48,6 +50,7 @@ class PlatformError(ValueError):
     """A platform file cannot be rendered. `errors` has one message per cause, which starts with `FILE:LINE`."""
 
     def __init__(self, file: str, problems: Iterable[Problem]) -> None:
+        self.file = file
         self.problems = tuple(sorted(dict.fromkeys(problems), key=lambda problem: problem.line))
         self.errors = tuple(f"{file}:{line}: {message}" for line, message in by_cause(self.problems))
         super().__init__("; ".join(self.errors))
@@ -63,6 +66,7 @@ class Rendered:
         possible_renames: The objects that replace others without `previousName`, as `Schema A to B`.
         kind_warnings: The warnings of the kinds about the resources.
         groups: The roles that `groups` names, and those with `existing: true`.
+        existing: The manifests of the output before, from `read_output`.
     """
 
     text: str
@@ -71,6 +75,7 @@ class Rendered:
     possible_renames: tuple[str, ...] = ()
     kind_warnings: tuple[Problem, ...] = ()
     groups: frozenset[str] = frozenset()
+    existing: Sequence[Mapping[str, Any]] = ()
 
     def find_warnings(self) -> list[Problem]:
         """Return all warnings, in the order of their lines."""
@@ -93,6 +98,7 @@ def render(
     existing_output: str | None,
     now: datetime | None = None,
     checks_all: bool = True,
+    folder: str = DEFAULT_FOLDER,
 ) -> Rendered:
     """Return the output for the text of a platform file.
 
@@ -103,6 +109,7 @@ def render(
         existing_output: The output whose resource names are kept. It may have conflict markers. None if there is none.
         now: The time before which no new membership may end, or None to allow any.
         checks_all: False omits the errors and warnings of the manifests that the existing output has already.
+        folder: The name of the output's folder, which selects the account. Empty if it is not beside the file.
 
     Raises:
         PlatformError: With all problems of the file.
@@ -112,9 +119,9 @@ def render(
     root = parse_file(source_text, problems)
     if root is None:
         raise PlatformError(source_name, problems)
-    platform = read_platform(root, problems)
-    resources = build_resources(platform, read_key, problems)
     existing = read_output(existing_output or "")
+    platform = read_platform(root, problems, _find_account(root, source_name, folder, existing, problems))
+    resources = build_resources(platform, read_key, problems)
     names = assign_names(resources, existing, problems)
     # These checks judge the meaning of a line, which is not known if it has an error already.
     wrong_lines = {problem.line for problem in problems}
@@ -135,6 +142,40 @@ def render(
         possible_renames=renames,
         kind_warnings=tuple(warnings),
         groups=_find_groups(platform),
+        existing=existing,
+    )
+
+
+def _find_account(
+    root: Node, source_name: str, folder: str, existing: Sequence[Mapping[str, Any]], problems: list[Problem]
+) -> Account:
+    """Return the account of an output's folder, or raise PlatformError. A file without folders has any output.
+
+    If two accounts swapped their folders, a GitOps tool would prune all resources of each.
+    """
+    earlier = len(problems)
+    accounts = read_accounts(root, problems)
+    if accounts[1:] and problems[earlier:]:
+        raise PlatformError(source_name, problems)
+    if accounts[0].is_alone and accounts[0].folder == DEFAULT_FOLDER:
+        return accounts[0]
+    account = next((own for own in accounts if own.folder == folder), None)
+    place = root.get("environments")
+    if account is None:
+        folders = format_names([own.folder for own in accounts])
+        raise PlatformError(source_name, [place.problem(_left_over(folder, folders))])
+    namespaces = {manifest["metadata"].get("namespace") for manifest in existing}
+    for other in accounts:
+        if other is not account and other.namespace in namespaces:
+            message = f"{folder} has the resources of the namespace {other.namespace}, which is that of {other}"
+            raise PlatformError(source_name, [place.problem(f"{message}; give each account its own folder again")])
+    return account
+
+
+def _left_over(folder: str, folders: str) -> str:
+    return (
+        f"no environment has the folder {folder or 'of this output'}, so nothing is rendered there; use {folders}, or "
+        "add the environment again"
     )
 
 
@@ -298,6 +339,8 @@ def render_file(source: Path, output: Path, now: datetime | None = None, *, chec
         line = error.__cause__.line if isinstance(error.__cause__, input_files.RefusedFile) else 1
         raise PlatformError(str(source), [Problem(line, str(error))]) from error
     existing_output = _read_existing(output, source_name)
+    is_beside = output.name == DEFAULT_OUTPUT.name and output.absolute().parent.parent.resolve() == folder
+    folder_name = output.absolute().parent.name if is_beside else ""
     try:
         rendered = render(
             source_text,
@@ -306,6 +349,7 @@ def render_file(source: Path, output: Path, now: datetime | None = None, *, chec
             existing_output=existing_output,
             now=now,
             checks_all=checks_all,
+            folder=folder_name,
         )
     except PlatformError as error:
         command = f"{RESTORE_COMMAND} OUTPUT", f"{RESTORE_COMMAND} {output}"
@@ -314,7 +358,22 @@ def render_file(source: Path, output: Path, now: datetime | None = None, *, chec
     except UnreadableOutput:
         message = f"the names of its resources cannot be read; run `git restore {output}`, and then `freehold render`"
         raise PlatformError(str(output), [Problem(1, message)]) from None
+    if folder_name not in ("", DEFAULT_FOLDER) and _is_left_over(rendered, folder / DEFAULT_OUTPUT, source_text):
+        raise PlatformError(str(source), [Problem(1, _left_over(folder_name, DEFAULT_FOLDER))])
     return replace(rendered, files=tuple(dict.fromkeys(files)))
+
+
+def _is_left_over(rendered: Rendered, default_output: Path, source_text: str) -> bool:
+    """Return True for the output of a removed account, beside that of the only account that the file still has.
+
+    Rendering it again would put the resources of production into the folder of development.
+    """
+    before = {manifest["metadata"].get("namespace") for manifest in rendered.existing}
+    after = {manifest.get("metadata").get("namespace").value for manifest in rendered.manifests.values()}
+    if not (before - after and default_output.exists()):
+        return False
+    account = read_accounts(parse_file(source_text, []) or Node({}, 1, ""), [])[0]
+    return account.is_alone and account.folder == DEFAULT_FOLDER and account.namespace not in before
 
 
 def _repositories(*folders: Path) -> Iterator[Path]:

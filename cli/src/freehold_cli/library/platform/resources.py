@@ -10,9 +10,10 @@ from freehold.base.identifiers import join_exact
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.grants.role_access import LIST_BY_TYPE, MAX_ENTRIES
 from freehold.snowflake.sql.privileges import IMPORTED_PRIVILEGES
+from freehold_cli.library.platform.accounts import PLACEHOLDER
 from freehold_cli.library.platform.all_privileges import expand_all
 from freehold_cli.library.platform.declarations import Platform
-from freehold_cli.library.platform.environments import PLACEHOLDER, Entry, merge
+from freehold_cli.library.platform.environments import Entry, merge
 from freehold_cli.library.platform.file import CREDENTIALS, kind_fields
 from freehold_cli.library.yaml_nodes import Node, Problem
 

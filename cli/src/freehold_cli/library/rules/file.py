@@ -6,7 +6,7 @@ The parser accepts nothing that it does not use, so a typing error cannot switch
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -31,6 +31,13 @@ class InvalidRules(ValueError):
     def __init__(self, errors: Iterable[str]) -> None:
         self.errors = tuple(errors)
         super().__init__("; ".join(self.errors))
+
+
+class Scope(NamedTuple):
+    """The `environments` of the account that is checked, and the `others` of its platform file, if they are known."""
+
+    environments: Sequence[str]
+    others: Sequence[str] | None
 
 
 class Named(NamedTuple):
@@ -110,11 +117,11 @@ _RULE = {
     "role": {"description": "Role that is protected. Write a database role as DATABASE.ROLE.", "type": "string"},
     "neverTogether": _names("Roles of which no user may have more than one.", 2),
     "only": _map("The users and shares that may have the objects or the role.", _ALLOWED) | {"minProperties": 1},
+    "environments": _names("Environments of platform.yaml in whose accounts the rule applies. Defaults to all.", 1),
 }
 _REQUIRED_BY_FORM = [
-    {"required": ["objects", "only"], "maxProperties": 3},
-    {"required": ["role", "only"], "maxProperties": 3},
-    {"required": ["neverTogether"], "maxProperties": 2},
+    {"required": fields, "propertyNames": {"enum": ["name", "environments", *fields]}}
+    for fields in (["objects", "only"], ["role", "only"], ["neverTogether"])
 ]
 _FILE = {
     "administrators": _map("Exempt from the rules with objects or neverTogether.", _ALLOWED)
@@ -139,7 +146,7 @@ def json_schema() -> str:
     return json.dumps(head | root, indent=2) + "\n"
 
 
-def load_rules(path: Path) -> Rules:
+def load_rules(path: Path, scope: Scope | None = None) -> Rules:
     """Read and parse a rules file. Raise InvalidRules also if it cannot be read."""
     try:
         text = input_files.read_text(path, input_files.RULES)
@@ -147,16 +154,19 @@ def load_rules(path: Path) -> Rules:
         raise InvalidRules([f"--rules {path}: {error.strerror}"]) from error
     except OSError as error:
         raise InvalidRules([f"--rules {path}: {error.strerror}; give the path of a rules file"]) from error
-    return parse_rules(text, str(path))
+    return parse_rules(text, str(path), scope)
 
 
-def parse_rules(text: str, source: str) -> Rules:
-    """Return the rules of a file, or raise InvalidRules with all its errors. A file of comments has no rules."""
+def parse_rules(text: str, source: str, scope: Scope | None = None) -> Rules:
+    """Return the rules of a file, or raise InvalidRules with all its errors. A file of comments has no rules.
+
+    With a `scope`, the rules of other accounts are only checked for errors. Without one, all rules apply.
+    """
     problems: list[Problem] = []
     root = parse_nodes(text, problems)
     # A value that YAML could not read would be reported a second time, as one of a wrong type.
     if root and not problems:
-        rules = _Parser(problems).parse(root, source)
+        rules = _Parser(problems, scope).parse(root, source)
         if not problems:
             return rules
     raise InvalidRules(format_problems(source, problems))
@@ -170,8 +180,9 @@ def format_problems(source: str, problems: Iterable[Problem]) -> list[str]:
 class _Parser:
     """Converts the nodes of one file. After an error it continues, so that one run shows all errors."""
 
-    def __init__(self, problems: list[Problem]) -> None:
+    def __init__(self, problems: list[Problem], scope: Scope | None = None) -> None:
         self._problems = problems
+        self._scope = scope
         self._principals: list[Named] = []
         self._patterns: list[tuple[Pattern, Node]] = []
 
@@ -180,14 +191,33 @@ class _Parser:
         administrators = self._allowed(root.get("administrators"))
         may_grant = self._allowed(root.get("mayGrant"))
         rules: dict[str, Rule] = {}
+        applying = []
         for node in self._items(root.get("rules")):
-            if not (rule := self._rule(node)):
+            # The names in a rule of another account need not exist in this one.
+            parser = self if self._applies(node.get("environments")) else _Parser(self._problems)
+            if not (rule := parser._rule(node)):  # noqa: SLF001
                 continue
+            if parser is self:
+                applying.append(rule)
             if first := rules.get(rule.name):
                 self._refuse(node.get("name"), f"{rule.name!r} is also the name on line {first.line}; change one")
             rules[rule.name] = rule
         named = tuple(self._principals)
-        return Rules(source, tuple(rules.values()), administrators, may_grant, named, tuple(self._patterns))
+        return Rules(source, tuple(applying), administrators, may_grant, named, tuple(self._patterns))
+
+    def _applies(self, node: Node) -> bool:
+        """Return True if a rule with these `environments` applies. A misspelled one would switch the rule off."""
+        names = [self._text(item) for item in self._items(node)]
+        if node.value == []:
+            self._refuse(node, "is empty; name an environment, or delete the rule")
+        if self._scope is None or not names:
+            return True
+        own, others = self._scope
+        for name, item in zip(names, node.items, strict=True):
+            if name and others is not None and name not in (*own, *others):
+                hint = suggest(name, [*own, *others]) or "; correct it, or delete the rule"
+                self._refuse(item, f"{name} is not in the environments of platform.yaml{hint}")
+        return not set(names).isdisjoint(own)
 
     def _rule(self, node: Node) -> Rule | None:
         if not self._check_map(node, _RULE):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import typer
@@ -19,6 +19,7 @@ from freehold.kube.errors import Forbidden, NotFound
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
 from freehold_cli.library import console
+from freehold_cli.library.account.target import check_context, choose_namespace
 from freehold_cli.library.cluster.connection import run_in_cluster
 from freehold_cli.library.options import TargetOptions, parse_timeout
 from freehold_cli.library.status.state import TYPES, state_of
@@ -102,9 +103,11 @@ def run_command(
 ) -> None:
     """Find the resource that the arguments name, run `pause`, `resume` or `reconcile` on it, and exit."""
     timeout = parse_timeout(options.timeout)
+    chosen = choose_namespace(options.env, options.namespace)
 
     async def run(kube: KubeClient) -> Sequence[Outcome]:
-        resource = await find_target(kube, target, name, options)
+        await check_context(kube, chosen)
+        resource = await find_target(kube, target, name, replace(options, namespace=chosen.namespace))
         return await command(Run(kube, resource, monotonic() + timeout))
 
     results = run_in_cluster(run, options.context)

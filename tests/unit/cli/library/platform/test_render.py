@@ -328,7 +328,7 @@ ERRORS = [
     ("deletionPolicy: Delete #!", "set it on each entry"),
     ("namespace: Data #!\nroles: {A: {}, B: {}}", "use lowercase letters"),
     ("roles:\n  A:\n    reads: [RAW.*] #!", "roles.A.reads: unknown field; did you mean read?"),
-    ("roles:\n  A: {providerRef: {name: other}} #!", "one file is one account"),
+    ("roles:\n  A: {providerRef: {name: other}} #!", "it applies to a whole account"),
     ("roles:\n  A: {objects: []} #!", "move it into grants"),
     ("roles:\n  A: {}\n  A: {} #!", "is given twice, first on line"),
     ("roles:\n  A:\n    comment: #!\npeople: {ANA: [A]}", "has no value"),

@@ -95,7 +95,7 @@ REFUSED = [
     (f"serviceUsers:\n  U: {{rsaPublicKeyValue: {base64.b64encode(SHORT_KEY).decode()}}} #!", "has 1024 bits"),
     (role("write: [A_PROD.*] #!", name="R_<env>"), "R_DEV would write to A_PROD, of the environment PROD"),
     (role("in: {DEV: {createSchemas: [A_PROD]}} #!", name="R_<env>"), "{databases: [{name: A_PROD, level: Write}]}"),
-    (role("in: [DEV] #!", name="R_<env>"), "write that in place of <env>"),
+    (role("in: [DEV] #!", name="R_<env>"), "write `environments: [DEV]`"),
     (role("PROD: {read: [D.S]} #!", name="R_<env>"), "write `in: {PROD: {...}}`"),
     (role("read: [D.*, !D.PII] #!"), "starts with ! in quotes"),
     (role("read: [D.*, '!D.PII'] #!"), "! leaves nothing out; write the exception as in grants"),

@@ -15,18 +15,21 @@ from freehold.base.identity import Name
 from freehold.snowflake.access.listed_grant import Principal
 from freehold_cli.commands.importing.declared import Declared, Resolver
 from freehold_cli.commands.importing.manifests import COMPONENT
+from freehold_cli.commands.importing.options import ManifestOptions
 from freehold_cli.commands.importing.output import reporting_errors
-from freehold_cli.commands.importing.repository.settings import read_source
+from freehold_cli.commands.importing.repository.settings import read_source, select_account
 from freehold_cli.commands.importing.repository.templates import is_example
 from freehold_cli.library.manifests import migration
 from freehold_cli.library.manifests.documents import ManifestError, load_documents
 from freehold_cli.library.manifests.files import find_kustomization, read_documents
-from freehold_cli.library.manifests.repository import find_root, open_repository
+from freehold_cli.library.manifests.repository import Repository, check_repository, find_root
 from freehold_cli.library.platform import DEFAULT_OUTPUT, DEFAULT_SOURCE
+from freehold_cli.library.platform.accounts import Account
 from freehold_cli.library.platform.declarations import Platform
 from freehold_cli.library.platform.inverse.convert import extend_platform, write_platform
 from freehold_cli.library.platform.inverse.facts import Conversion, Facts, Key, Manifest
 from freehold_cli.library.platform.inverse.parts import is_snowflake_resource, key_of
+from freehold_cli.library.platform.inverse.several_accounts import Source, extend_account
 from freehold_cli.library.platform.render import render_file
 
 MANIFESTS = DEFAULT_OUTPUT.parent
@@ -39,7 +42,8 @@ class Checkout:
     Attributes:
         text: That of the platform file.
         rendered: The manifests that the file renders to, including edits that its output lacks.
-        stored: The manifests of Snowflake kinds in the folder `manifests`, including those of the output.
+        stored: The manifests of Snowflake kinds in the account's folder, including those of the output.
+        account: The one of the file's `accounts` that the import is for.
     """
 
     root: Path
@@ -47,6 +51,13 @@ class Checkout:
     platform: Platform | None = None
     rendered: Sequence[Manifest] = ()
     stored: Sequence[Manifest] = ()
+    account: Account = Account()  # noqa: RUF009  # It is frozen.
+    accounts: Sequence[Account] = ()
+
+    @property
+    def folder(self) -> Path:
+        """The folder of the account, relative to the repository."""
+        return Path(self.account.folder)
 
     @property
     def has_platform(self) -> bool:
@@ -59,14 +70,15 @@ class Checkout:
 
     @property
     def kustomization(self) -> Path | None:
-        """The kustomization that must list a new file in `manifests`, or None if that folder is read as it is."""
-        return find_kustomization(self.root / MANIFESTS) or find_kustomization(self.root)
+        """The kustomization that must list a new file in the folder, or None if that is read as it is."""
+        read = Repository(self.root, self.account).manifests
+        return find_kustomization(self.root / self.folder) or find_kustomization(read)
 
     @cached_property
     def component(self) -> migration.Component | None:
         """The component of an import, or None after the take-over."""
-        file = find_kustomization(self.root / MANIFESTS / COMPONENT)
-        listing = find_kustomization(self.root / MANIFESTS)
+        file = find_kustomization(self.root / self.folder / COMPONENT)
+        listing = find_kustomization(self.root / self.folder)
         if file and listing:
             with suppress(LookupError, TypeError):
                 if COMPONENT in load_documents(listing, errors=[])[0][0]["components"]:
@@ -120,14 +132,24 @@ class Checkout:
         conversion = self._convert(manifests, facts, settings)
         if all(self._is_free(path, text) for path, text in conversion.key_files.items()):
             return conversion
-        taken = {file.relative_to(self.root).as_posix() for file in self.root.glob("keys/*")}
-        return self._convert(manifests, replace(facts, taken_files=taken), settings)
+        return self._convert(manifests, replace(facts, taken_files=self.list_key_files()), settings)
+
+    def list_key_files(self) -> set[str]:
+        return {file.relative_to(self.root).as_posix() for file in self.root.glob("keys/*")}
+
+    def read_source(self) -> Source:
+        """Return the platform file with the outputs of all its accounts."""
+        files = {account.folder: self.root / account.output for account in self.accounts}
+        outputs = {folder: read_text(file).replace("\r\n", "\n") for folder, file in files.items() if file.exists()}
+        return Source(self.text, self._read_key, outputs)
 
     def _convert(self, manifests: Sequence[Manifest], facts: Facts, settings: Mapping[str, Any] | None) -> Conversion:
         if settings is not None:
             return write_platform(manifests, facts, settings)
-        output = self.root / DEFAULT_OUTPUT
-        existing = read_text(output).replace("\r\n", "\n") if output.exists() else None
+        source = self.read_source()
+        if source.root.get("environments").fields:
+            return extend_account(source, self.account, manifests, facts)
+        existing = source.outputs.get(self.account.folder)
         return extend_platform(self.text, manifests, facts, read_key=self._read_key, existing_output=existing)
 
     def _is_free(self, path: str, text: str) -> bool:
@@ -156,18 +178,19 @@ def read_text(file: Path) -> str:
         raise ManifestError(f"{file}: {error.strerror}") from error
 
 
-def open_checkout() -> Checkout:
+def open_checkout(options: ManifestOptions) -> Checkout:
     """Return the nearest repository, or else the current folder. Exit with 2 if one of its files is invalid."""
     root = find_root()
     with reporting_errors(root or Path()):
-        return _read_repository(root) if root else _read_folder(Path())
+        return _read_repository(select_account(root, options)) if root else _read_folder(Path())
 
 
-def _read_repository(root: Path) -> Checkout:
-    text, platform = read_source(root)
-    folder = open_repository(root).manifests
-    rendered = render_file(root / DEFAULT_SOURCE, root / DEFAULT_OUTPUT).manifests.values()
-    return Checkout(root, text, platform, [manifest.plain() for manifest in rendered], _read_stored(folder))
+def _read_repository(repository: Repository) -> Checkout:
+    root, account = repository.root, repository.account
+    text, platform = read_source(repository)
+    check_repository(repository, recursive=False)
+    rendered = [node.plain() for node in render_file(root / DEFAULT_SOURCE, root / account.output).manifests.values()]
+    return Checkout(root, text, platform, rendered, _read_stored(repository.manifests), account, repository.accounts)
 
 
 def _read_folder(root: Path) -> Checkout:

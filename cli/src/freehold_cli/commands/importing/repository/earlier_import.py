@@ -25,13 +25,15 @@ from freehold_cli.commands.importing.repository.checkout import (
     open_checkout,
     read_text,
 )
-from freehold_cli.commands.importing.repository.files import SUFFIXES, TAKE_OVER, Changes
+from freehold_cli.commands.importing.repository.files import SUFFIXES, Changes, format_take_over
 from freehold_cli.commands.importing.repository.settings import merge_options
 from freehold_cli.commands.importing.result import AccountFacts
 from freehold_cli.library import console
 from freehold_cli.library.manifests import migration
 from freehold_cli.library.manifests.documents import ManifestError, parse_documents
 from freehold_cli.library.manifests.files import find_kustomization, read_documents, read_import_kustomization
+from freehold_cli.library.manifests.generated import find_account_folders
+from freehold_cli.library.manifests.repository import find_root
 from freehold_cli.library.manifests.unread import find_unread_manifests
 from freehold_cli.library.platform import DEFAULT_APPLY_SET, DEFAULT_OUTPUT, DEFAULT_SOURCE
 from freehold_cli.library.platform.inverse.conventions import most_common
@@ -76,7 +78,13 @@ class _Source:
 def move_manifests(folder: Path | None, namespace: str | None, apply_set: str | None) -> None:
     """Write the platform file and the remaining manifests, and print the summary. After an error, change nothing."""
     check_names(namespace, None)
-    checkout = open_checkout()
+    root = find_root()
+    if root and find_account_folders(root) != [root / MANIFESTS]:
+        message = (
+            f"{DEFAULT_SOURCE} has an account outside {MANIFESTS}; write the entries by hand, or keep the manifests"
+        )
+        raise console.fail(message, console.EXIT_USAGE)
+    checkout = open_checkout(ManifestOptions())
     with reporting_errors(checkout.root):
         source = _read_source(checkout, folder or checkout.root / MANIFESTS)
         is_new = not checkout.has_platform or checkout.is_example
@@ -90,7 +98,7 @@ def move_manifests(folder: Path | None, namespace: str | None, apply_set: str | 
         moved = notes.keys() - {left.source for left in conversion.left}
         if not (moved or is_new):
             console.print_heading("Found nothing to move, and changed no file.")
-            summary.print_left(conversion.left)
+            summary.print_left(conversion.left, MANIFESTS)
             return
         changes = Changes(checkout)
         moved_notes = {key: notes[key] for key in sorted(moved)}
@@ -106,8 +114,8 @@ def move_manifests(folder: Path | None, namespace: str | None, apply_set: str | 
         summary.print_new_file(conversion, settings["namespace"], changes.kept, replaces_example=checkout.has_platform)
     else:
         console.print_heading(f"Moved {pluralize(len(moved), 'resource')} into {DEFAULT_SOURCE}.")
-        summary.print_left(conversion.left)
-    take_over = f"\n  # When all resources are Ready, take over:\n  {TAKE_OVER}\n  freehold apply"
+        summary.print_left(conversion.left, MANIFESTS)
+    take_over = f"\n  # When all resources are Ready, take over:\n  {format_take_over(MANIFESTS)}\n  freehold apply"
     typer.echo(
         "\nNext, commit the folder. Then:\n  # The plan has no changes:\n  freehold apply"
         + (take_over if source.component else "")

@@ -16,7 +16,7 @@ from freehold_cli.commands.importing.manifests import (
     build_manifests,
     format_requirements,
 )
-from freehold_cli.commands.importing.options import ManifestOptions, SelectionOptions
+from freehold_cli.commands.importing.options import AccountOptions, ManifestOptions, SelectionOptions
 from freehold_cli.commands.importing.output import (
     Installation,
     check_names,
@@ -27,11 +27,13 @@ from freehold_cli.commands.importing.output import (
 from freehold_cli.commands.importing.repository import summary
 from freehold_cli.commands.importing.repository.checkout import MANIFESTS, Checkout, open_checkout
 from freehold_cli.commands.importing.repository.files import Changes
+from freehold_cli.commands.importing.repository.new_account import add_files, name_accounts
 from freehold_cli.commands.importing.repository.settings import format_provider, format_selection, merge_options
 from freehold_cli.commands.importing.repository.templates import DEFAULT_NAMESPACE
 from freehold_cli.commands.importing.result import ImportedResource, ImportResult, Skipped
 from freehold_cli.library.platform.inverse.facts import Conversion, Facts, Key, Left, Origin
 from freehold_cli.library.platform.inverse.parts import key_of, list_existing
+from freehold_cli.library.platform.inverse.several_accounts import add_account
 
 
 @dataclass
@@ -66,7 +68,7 @@ class RepositoryOutput:
         installation = installation or Installation()
         exit_after_outage(result)
         # Reading an account takes minutes, in which someone may have edited the files.
-        checkout = self.checkout = open_checkout() if self.selected else self.checkout
+        checkout = self.checkout = open_checkout(self.options) if self.selected else self.checkout
         namespace = checkout.settings.get("namespace")
         applied = {(key.kind, key.name) for key in installation.applied if key.namespace == namespace}
         with reporting_errors(checkout.root):
@@ -86,6 +88,8 @@ class RepositoryOutput:
             summary.print_nothing(built)
             return built.result
         settings = {
+            "account": result.facts.account,
+            "environments": [self.options.env] if self.options.env else None,
             "namespace": namespace,
             "providerRef": format_provider(self.options.provider_config),
             "import": format_selection(self.selected or SelectionOptions()),
@@ -94,13 +98,9 @@ class RepositoryOutput:
         changes = Changes(checkout)
         changes.add_platform(conversion)
         changes.add_templates(result.facts, namespace, is_migrating=True)
-        changes.add_documents(_left_documents(conversion.left, built, settings))
-        kinds = (left.manifest["kind"] for left in conversion.left)
-        changes.add_component(kinds, stops_revoke=True, appendix=format_requirements(built.requirements))
-        changes.add_kustomization()
-        changes.write()
+        _write_migration(changes, conversion, built, settings)
         summary.print_new_file(conversion, namespace, changes.kept, replaces_example=checkout.has_platform)
-        summary.print_first_import(built, installation, is_account=self.selected is not None)
+        summary.print_first_import(built, installation, checkout.account, is_account=self.selected is not None)
         return built.result
 
     def _extend(self, result: ImportResult, installation: Installation) -> ImportResult:
@@ -132,7 +132,7 @@ class RepositoryOutput:
         added = [
             summary.Added(left, path, [name for _, name in own]) for (left, own), path in zip(new, paths, strict=True)
         ]
-        summary.print_additions(conversion.additions, added, listed, built, installation)
+        summary.print_additions(conversion.additions, added, listed, built, installation, checkout.account)
         imported = resolver.find_declared(document.manifest for document in built.documents) if self.selected else {}
         return replace(built.result, skipped=(*built.result.skipped, *self._find_ended(imported.keys())))
 
@@ -162,15 +162,7 @@ class RepositoryOutput:
     def _convert(
         self, built: Manifests, result: ImportResult, taken: Collection[Key], settings: Mapping[str, Any] | None
     ) -> Conversion:
-        facts = Facts(
-            Origin.ACCOUNT if self.selected else Origin.DEFINITION,
-            complete_roles=_find_revoking_roles(result, built.result),
-            provided_roles=result.facts.groups,
-            other_schemas=[(database, schema) for database, schema in result.facts.foreign_schemas],
-            notes={key_of(document.manifest): document.notes for document in built.documents},
-            taken_names=taken,
-            warehouse=result.facts.own_warehouse,
-        )
+        facts = _collect_facts(built, result, taken, Origin.ACCOUNT if self.selected else Origin.DEFINITION)
         return self.checkout.convert([document.manifest for document in built.documents], facts, settings)
 
 
@@ -182,6 +174,52 @@ def _kept_on_removal(resource: ImportedResource) -> ImportedResource:
     if KINDS[resource.kind].object_class not in ("ROLE", "DATABASE ROLE", "WAREHOUSE"):
         return resource
     return replace(resource, spec={**resource.spec, "deletionPolicy": "Orphan"})
+
+
+def add_new_account(
+    result: ImportResult, installation: Installation, selected: SelectionOptions, options: AccountOptions
+) -> None:
+    """Add an account to the platform file, write its folder and print the summary. Exit with 1 if it is incomplete."""
+    exit_after_outage(result)
+    # Reading an account takes minutes, in which someone may have edited the files.
+    checkout = open_checkout(options)
+    beside, account = name_accounts(checkout, options)
+    settings = {"providerRef": format_provider(options.provider_config), "import": format_selection(selected)}
+    account = replace(account, name=result.facts.account, settings=account.settings.at(settings))
+    taken = _find_applied(installation, account.namespace)
+    built = build_manifests(result, RenderOptions(account.namespace), taken_names=taken)
+    facts = replace(_collect_facts(built, result, taken, Origin.ACCOUNT), taken_files=checkout.list_key_files())
+    manifests = [document.manifest for document in built.documents]
+    with reporting_errors(checkout.root):
+        conversion = add_account(checkout.read_source(), beside, account, manifests, facts)
+        changes = Changes(replace(checkout, account=account))
+        changes.add_platform(conversion)
+        skipped = add_files(changes, checkout.root, account, result.facts)
+        _write_migration(changes, conversion, built, settings)
+    summary.print_new_account(conversion, account, skipped)
+    summary.print_first_import(built, installation, account, is_account=True)
+    exit_on_failures(built.result)
+
+
+def _write_migration(changes: Changes, conversion: Conversion, built: Manifests, settings: Mapping[str, Any]) -> None:
+    """Add the other manifests of a first import and the component that adopts them, and write all files."""
+    changes.add_documents(_left_documents(conversion.left, built, settings))
+    kinds = (left.manifest["kind"] for left in conversion.left)
+    changes.add_component(kinds, stops_revoke=True, appendix=format_requirements(built.requirements))
+    changes.add_kustomization()
+    changes.write()
+
+
+def _collect_facts(built: Manifests, result: ImportResult, taken: Collection[Key], origin: Origin) -> Facts:
+    return Facts(
+        origin,
+        complete_roles=_find_revoking_roles(result, built.result),
+        provided_roles=result.facts.groups,
+        other_schemas=[(database, schema) for database, schema in result.facts.foreign_schemas],
+        notes={key_of(document.manifest): document.notes for document in built.documents},
+        taken_names=taken,
+        warehouse=result.facts.own_warehouse,
+    )
 
 
 def _find_applied(installation: Installation, namespace: str | None) -> set[Key]:

@@ -24,26 +24,26 @@ from freehold_cli.commands.importing.output import (
     print_skipped,
 )
 from freehold_cli.commands.importing.repository.checkout import MANIFESTS
-from freehold_cli.commands.importing.repository.files import COMPONENT_FILE, TAKE_OVER
+from freehold_cli.commands.importing.repository.files import COMPONENT_FILE, format_take_over
 from freehold_cli.commands.importing.result import ImportedResource
 from freehold_cli.library import console
 from freehold_cli.library.platform import DEFAULT_SOURCE
+from freehold_cli.library.platform.accounts import Account
 from freehold_cli.library.platform.inverse.facts import Conversion, Left
 from freehold_cli.library.platform.inverse.parts import NOUNS, key_of
 from freehold_cli.library.platform.names import KIND_ORDER
 from freehold_cli.library.platform.output import read_output
 
-_APPLY_AND_TAKE_OVER = f"""\
+_APPLY_AND_TAKE_OVER = """\
   # Adopt the objects and grants as they are:
-  freehold apply
+  freehold apply{option}
   # When all resources are Ready, take over:
-  {TAKE_OVER}
-  freehold apply"""
+  {take_over}
+  freehold apply{option}"""
 _FAMILIES_OF_PLATFORM = frozenset(FAMILY_BY_KIND[kind] for kind in KIND_ORDER)
-_START_AGAIN = f"delete {DEFAULT_SOURCE} and the folder {MANIFESTS}, and import again."
 _PREFLIGHT = """\
   # Install Freehold, and run the SQL that this prints as ACCOUNTADMIN:
-  freehold import --preflight
+  freehold import --preflight{option}
 """
 
 
@@ -73,32 +73,45 @@ def print_new_file(
         typer.echo("It replaces the example of `freehold init`.")
     if kept:
         typer.echo(f"These files exist, and are unchanged: {format_names(kept, None)}.")
-    print_left(conversion.left)
+    print_left(conversion.left, MANIFESTS)
 
 
-def print_left(left: Sequence[Left]) -> None:
+def print_new_account(conversion: Conversion, account: Account, skipped: Sequence[str]) -> None:
+    """Print the place of a further account. `skipped` are the files of the gate that have no line for it."""
+    place = f"with the namespace {account.namespace} and the folder {account.folder}"
+    console.print_heading(f"Added account {account} to {DEFAULT_SOURCE}, {place}.")
+    notes = [f"A rule without `environments` now applies to {account.environments[0]} too."]
+    if skipped:
+        notes.append(f'Add the account to {format_names(skipped, None)}, as the guide "Several accounts" shows.')
+    typer.echo(console.wrap(" ".join(notes)))
+    print_left(conversion.left, Path(account.folder))
+
+
+def print_left(left: Sequence[Left], folder: Path) -> None:
     """Print the number of manifests of each kind, and the reason for each that could have been in the file."""
     if others := Counter(found.manifest["kind"] for found in left if found.reason is None):
         counts = ", ".join(f"{count:,} {kind}" for kind, count in sorted(others.items()))
-        typer.echo(console.wrap(f"Other kinds are in {MANIFESTS}/: {counts}."))
+        typer.echo(console.wrap(f"Other kinds are in {folder}/: {counts}."))
     keys = defaultdict[str, list[str]](list)
     for manifest, _, reason in left:
         if reason:
             keys[reason].append(" ".join(key_of(manifest)))
     if keys:
-        console.print_heading(f"\nThese stay manifests in {MANIFESTS}/:")
+        console.print_heading(f"\nThese stay manifests in {folder}/:")
     for reason, names in sorted(keys.items()):
         _print_line(f"  {format_names(names)}: {reason}")
 
 
-def print_first_import(built: Manifests, installation: Installation, *, is_account: bool) -> None:
+def print_first_import(built: Manifests, installation: Installation, account: Account, *, is_account: bool) -> None:
     """Print what a first import lacks and needs."""
-    result = built.result
+    result, folder = built.result, Path(account.folder)
+    undo = f"delete {DEFAULT_SOURCE} and" if account.is_alone else "restore the changed files from Git, delete"
+    start_again = f"{undo} the folder {folder}, and import again."
     print_skipped(replace(result, skipped=tuple(skipped for skipped in result.skipped if not skipped.is_routine)))
     print_remarks(built)
     print_cost(result)
     if _print_needs(built, installation):
-        typer.echo(f"The complete lists are at the end of {COMPONENT_FILE}.")
+        typer.echo(f"The complete lists are at the end of {folder / COMPONENT_FILE}.")
     families = {FAMILY_BY_KIND[found.kind] for found in result.resources}
     if not families <= _FAMILIES_OF_PLATFORM:
         names = ",".join(sorted(families | _FAMILIES_OF_PLATFORM))
@@ -106,14 +119,15 @@ def print_first_import(built: Manifests, installation: Installation, *, is_accou
     if owned := [found for found in result.resources if found.spec.get("useRole") == ACCOUNTADMIN.name]:
         advice = (
             f"{pluralize(len(owned), 'resource')} would act as ACCOUNTADMIN, which the preflight does not grant. "
-            f"To avoid that, run the SQL of `freehold import --preflight --transfers`, {_START_AGAIN}"
+            f"To avoid that, run the SQL of `freehold import --preflight --transfers{account.option}`, {start_again}"
         )
         typer.echo(f"\n{console.wrap(advice)}")
     if result.gaps:
-        typer.echo(f"\nOnce the rest can be read, {_START_AGAIN}")
+        typer.echo(f"\nOnce the rest can be read, {start_again}")
         return
     preflight = _PREFLIGHT if is_account and installation.permissions is None else ""
-    typer.echo(f"\nNext, read {DEFAULT_SOURCE} and commit the folder. Then:\n{preflight}{_APPLY_AND_TAKE_OVER}")
+    steps = (preflight + _APPLY_AND_TAKE_OVER).format(option=account.option, take_over=format_take_over(folder))
+    typer.echo(f"\nNext, read {DEFAULT_SOURCE} and commit the folder. Then:\n{steps}")
 
 
 def print_additions(
@@ -122,6 +136,7 @@ def print_additions(
     listed: Sequence[ImportedResource],
     built: Manifests,
     installation: Installation,
+    account: Account,
 ) -> None:
     """Print each addition to an existing repository. `listed` has the objects that are left to `existing`."""
     if sentences:
@@ -145,7 +160,7 @@ def print_additions(
     print_remarks(built)
     if sentences or added:
         _print_needs(built, installation)
-        typer.echo("\nNext, review the additions, and run: freehold apply")
+        typer.echo(f"\nNext, review the additions, and run: freehold apply{account.option}")
 
 
 def _print_needs(built: Manifests, installation: Installation) -> bool:

@@ -69,6 +69,15 @@ def fill_in(
     return files, kept
 
 
+def fill_in_provider_config(facts: AccountFacts, namespace: str) -> str:
+    """Return the example of a ProviderConfig for an account."""
+    path = "manifests/providerconfig.yaml"
+    text = (FILES / path).read_text(encoding="utf-8")
+    for placeholder, value in dict(_find_values(facts, namespace))[path].items():
+        text = text.replace(placeholder, value)
+    return text
+
+
 def _has_text(file: Path, text: str) -> bool:
     if file.is_symlink() or not file.is_file() or file.stat().st_size > 2 * len(text.encode()):
         return False

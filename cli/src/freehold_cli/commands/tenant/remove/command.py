@@ -26,7 +26,9 @@ from freehold_cli.library.account.login.progress import show_progress
 from freehold_cli.library.account.login.run import run_with_login
 from freehold_cli.library.account.login.session import Login
 from freehold_cli.library.account.reader import AccountReader
+from freehold_cli.library.account.target import choose_target
 from freehold_cli.library.account.users import find_user_name
+from freehold_cli.library.manifests.repository import Choice
 from freehold_cli.library.options import LoginOptions
 
 MAX_ROUNDS = 5
@@ -41,6 +43,7 @@ def remove_tenant(team: str, options: TenantRemoveOptions, login: LoginOptions) 
         login,
         provider_config=options.provider_config,
         needs_cluster=True,
+        target=choose_target(Choice(options.env)),
     )
 
 

@@ -15,6 +15,7 @@ from freehold_cli.library.options import LoginOptions
 
 if TYPE_CHECKING:
     from freehold_cli.library.account.login.session import Login
+    from freehold_cli.library.account.target import Target
 
 T = TypeVar("T")
 
@@ -39,18 +40,22 @@ def run_with_login(
     warehouse: str | None = None,
     query_tag: str = "",
     needs_cluster: bool = False,
+    target: Target | None = None,
 ) -> T:
     """Run `operation` with a login. If the login, the account or the cluster fails, print the error and exit.
 
     `provider_config` is NAME or NAMESPACE/NAME. See `open_login` for the other arguments and the order of the logins.
+    A login to another account than that of the `target` is refused.
     """
     # A command that reads a snapshot instead must not load the Snowflake driver.
     from freehold_cli.library.account.login import session  # noqa: PLC0415
 
     async def run() -> T:
         async with session.open_login(
-            options, provider_config, namespace, warehouse, query_tag, needs_cluster=needs_cluster
+            options, provider_config, namespace, warehouse, query_tag, needs_cluster=needs_cluster, target=target
         ) as login:
+            if target:
+                await target.check_login(login.reader, login.cluster)
             return await operation(login)
 
     try:

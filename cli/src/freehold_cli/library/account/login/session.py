@@ -43,6 +43,7 @@ from freehold_cli.library import console
 from freehold_cli.library.account.login.connections import ConnectionNotFound, load_connection
 from freehold_cli.library.account.login.provider import ROLE_VARIABLE, USER_VARIABLE, LoginResolver
 from freehold_cli.library.account.reader import AccountReader
+from freehold_cli.library.account.target import Target
 from freehold_cli.library.options import LoginOptions, exact_name
 
 LOGIN_ERRORS = (ConfigurationError, SnowflakeError, ApiError)
@@ -90,6 +91,7 @@ async def open_login(
     query_tag: str = "",
     *,
     needs_cluster: bool = False,
+    target: Target | None = None,
 ) -> AsyncIterator[Login]:
     """Log in, or raise one of `LOGIN_ERRORS`.
 
@@ -99,11 +101,14 @@ async def open_login(
 
     Reading a cluster can run the credential plugin of a kubeconfig that has nothing to do with the account. With one of
     the first two logins it is read only for `needs_cluster`, or if a context, a ProviderConfig or a namespace is named.
+
+    A ProviderConfig of another account than that of the `target` is refused.
     """
+    target = target or Target()
     if options.connection and options.provider_file:
         raise ConfigurationError("--connection and --provider-file are mutually exclusive; remove one")
     name = (provider_config or "").rpartition("/")[2]
-    resource_namespace = namespace or context_namespace(options.context)
+    resource_namespace = namespace or target.namespace or context_namespace(options.context)
     named = _named_reference(provider_config, options)
     has_own_login = any((options.connection, options.provider_file))
     skips_cluster = has_own_login and not any((needs_cluster, options.context, provider_config, namespace))
@@ -114,6 +119,8 @@ async def open_login(
             else await _open_cluster(stack, options.context, resource_namespace, named)
         )
         namespace = reference.namespace or resource_namespace
+        if config and (error := target.expected.check_stored(config.raw)):
+            raise ConfigurationError(error)
         if options.provider_file:
             config, get = _read_provider_file(options.provider_file, name, namespace)
             provider, settings = await _provider_settings(config, get, options)

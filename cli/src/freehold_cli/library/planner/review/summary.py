@@ -257,6 +257,7 @@ class Review:
     def to_json(self) -> dict[str, Any]:
         """Return the plan in the format of `--output json`."""
         return {
+            **({"account": self.plan.declared_account} if self.plan.declared_account else {}),
             "ruleFailures": [failure._asdict() for failure in self.plan.rule_failures],
             "rulesNotChecked": list(self.plan.rule_limits),
             "viewsNotChecked": list(self.plan.unchecked_views),

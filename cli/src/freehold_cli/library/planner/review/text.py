@@ -39,6 +39,8 @@ def print_text(review: Review) -> None:
     risks = risk_sections(review)
     unknown = unknown_section(review)
     shown = review.shown
+    if review.plan.declared_account:
+        console.out.print(f"Account {escape_unprintable(review.plan.declared_account)}\n", style="bold", markup=False)
     lines = _print_sections(risks)
     others = (other_writes_section(review), prerequisite_section(review), unknown)
     lines += _print_sections(section for section in others if section.items)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -19,7 +20,7 @@ from freehold.kube.getter import live_getter
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
 from freehold.snowflake.client.client import SnowflakeClient
 from freehold.snowflake.client.effects import Dropped
-from freehold.snowflake.client.errors import ConfigurationError
+from freehold.snowflake.client.errors import ConfigurationError, SnowflakeError
 from freehold.snowflake.client.rate_limiter import RateLimiter
 from freehold.snowflake.client.settings import ConnectionSettings
 from freehold.snowflake.provider.authentication import secret_name
@@ -27,6 +28,7 @@ from freehold.snowflake.provider.config import DEFAULT_ACCOUNT_RATE_LIMIT, PROVI
 from freehold.snowflake.provider.hosts import without_hosts
 from freehold.snowflake.provider.login_policy import account_name
 from freehold.snowflake.registry.declaration import account_key
+from freehold_cli.library import console
 from freehold_cli.library.account.login.provider import LoginResolver
 from freehold_cli.library.account.login.session import rate_limits
 from freehold_cli.library.cluster.standalone import Caches
@@ -87,6 +89,7 @@ class PlanConfigs:
             key: manifest for key, manifest in self._request.declared.items() if key.kind == PROVIDER_CONFIG.kind
         }
         configs_before = {key: await api.find(key) for key in sorted({*namespaces_by_config, *manifests})}
+        await self._check_account(configs_before.values())
         # The endpoints that are trusted are those from before the manifests are stored.
         logins = self._build_logins()
         for key, before in configs_before.items():
@@ -99,6 +102,20 @@ class PlanConfigs:
         used = (config for config in self.stored.values() if config.key in configs_before)
         self.accounts = sorted({account["name"] for config in used if (account := config.status.get("account"))})
         return logins
+
+    async def _check_account(self, stored: Iterable[Object | None]) -> None:
+        """Exit with 1 if a stored ProviderConfig or the local connection is of another account than the manifests.
+
+        A connection with the expected name is checked by its later login, so that a plan without changes needs none.
+        """
+        expected, connection = self._request.expected, self._request.connection
+        for config in filter(None, stored):
+            _refuse(expected.check_stored(config.raw))
+        if connection and expected.name and self._api.cluster and not expected.has_name(connection.account):
+            # The plan reports a login that fails at each resource that needs it.
+            with suppress(ConfigurationError, SnowflakeError):
+                session = await self._snowflake.verify(connection)
+                _refuse(expected.check_login(session.name, session.key, connection.account))
 
     async def _find_used_configs(self, resources: Iterable[Object]) -> defaultdict[Key, set[str]]:
         """Return the namespaces of the resources that use each ProviderConfig, by `providerRef` or by default."""
@@ -176,7 +193,12 @@ class PlanConfigs:
     def _store_verification(self, config: Object, verified: Verification) -> None:
         """Store the status from a login, and record where the login stood in for the account or role of the config."""
         self._api.store(config, status={**config.status, **verified.status})
-        connection = self._request.connection
+        connection, expected = self._request.connection, self._request.expected
+        if connection:
+            account = verified.status["account"]
+            _refuse(expected.check_login(account["name"], account["key"], connection.account))
+        elif expected.is_declared:
+            _refuse(expected.check_stored({**config.raw, "status": verified.status}))
         if connection and not _names_account(config, connection, verified.status["account"]):
             self.other_accounts.append(config.key)
         self.assumed_roles.add((f"{config.namespace}/{config.name}", verified.assumed_role))
@@ -211,6 +233,11 @@ class PlanConfigs:
             deletion = {name: value for name, value in config.spec["deletion"].items() if name != "maxPerHour"}
             self._api.store(config, spec={**config.spec, "deletion": deletion})
         return limited
+
+
+def _refuse(error: str) -> None:
+    if error:
+        raise console.fail(error)
 
 
 def _assume_manifest(key: Key, namespaces: Collection[str], connection: ConnectionSettings | None) -> dict[str, Any]:

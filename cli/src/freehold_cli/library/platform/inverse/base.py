@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from freehold_cli.library.platform.accounts import DEFAULT_FOLDER
 from freehold_cli.library.platform.declarations import Platform
 from freehold_cli.library.platform.inverse.facts import Key, Manifest
 from freehold_cli.library.platform.inverse.parts import Grant, Object, Part, Splitter
+from freehold_cli.library.platform.inverse.text import Notes
 from freehold_cli.library.platform.resources import KeyReader
 from freehold_cli.library.yaml_nodes import Node
 
@@ -46,6 +48,9 @@ class Base:
         root: The file as it is written.
         existing: The manifests of its output in the repository, which may be outdated.
         is_new: The conversion chooses its defaults, and the migration component adopts its objects.
+        has_conventions: A new file keeps the `defaults` and the `parentRole` that it has.
+        folder: That of the output.
+        edit: If `text` is only one account of a file, returns that file with some additions, or None if it cannot.
     """
 
     text: str
@@ -55,3 +60,6 @@ class Base:
     existing: Sequence[Manifest]
     read_key: KeyReader
     is_new: bool
+    has_conventions: bool = False
+    folder: str = DEFAULT_FOLDER
+    edit: Callable[[Node, Notes], str | None] | None = None

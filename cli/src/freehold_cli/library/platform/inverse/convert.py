@@ -34,7 +34,7 @@ from freehold_cli.library.platform.inverse.parts import (
 )
 from freehold_cli.library.platform.inverse.placement import Placement
 from freehold_cli.library.platform.inverse.text import format_file
-from freehold_cli.library.platform.inverse.tree import Tree, written
+from freehold_cli.library.platform.inverse.tree import Tree
 from freehold_cli.library.platform.inverse.trial import Fault, Trial
 from freehold_cli.library.platform.output import format_output, read_output
 from freehold_cli.library.platform.plan_user import PLAN_ROLE, PLAN_USER
@@ -54,15 +54,15 @@ def write_platform(manifests: Iterable[Manifest], facts: Facts, settings: Mappin
 
     Args:
         manifests: Manifests of any kinds with distinct names, without the settings of the component.
-        settings: Top-level fields of the file: `namespace`, `applySet`, `providerRef` and `import`.
+        settings: Top-level fields of the file: `account`, `namespace`, `applySet`, `providerRef` and `import`.
 
     Raises:
         PlatformError: A setting is invalid.
     """
     settings = {key: value for key, value in without_unset(settings).items() if value}
     text = format_document({**settings, "roles": {}})
-    base = _read_base(text, dict[str, str]().__getitem__, None, is_new=True)
-    return _Converter(base, manifests, facts, settings).convert()
+    base = read_base(text, dict[str, str]().__getitem__, None, is_new=True)
+    return convert(base, manifests, facts, settings)
 
 
 def extend_platform(
@@ -77,10 +77,18 @@ def extend_platform(
         PlatformError: The file is invalid.
         UnreadableOutput: The existing output is damaged.
     """
-    return _Converter(_read_base(text, read_key, existing_output, is_new=False), manifests, facts, {}).convert()
+    return convert(read_base(text, read_key, existing_output, is_new=False), manifests, facts)
 
 
-def _read_base(text: str, read_key: KeyReader, existing_output: str | None, *, is_new: bool) -> Base:
+def convert(
+    base: Base, manifests: Iterable[Manifest], facts: Facts, settings: Mapping[str, Any] | None = None
+) -> Conversion:
+    """Return a file with further manifests. `settings` are the top-level fields of a new one."""
+    return _Converter(base, manifests, facts, settings or {}).convert()
+
+
+def read_base(text: str, read_key: KeyReader, existing_output: str | None, *, is_new: bool) -> Base:
+    """Return a file of one account before a conversion. Raise PlatformError."""
     rendered = render(text, source_name=SOURCE_NAME, read_key=read_key, existing_output=existing_output)
     root = parse_file(text, []) or Node({}, 1, "")
     existing = read_output(existing_output or "")
@@ -213,10 +221,12 @@ class _Converter:
     def _write(self, attempt: _Attempt) -> Conversion | None:
         """Return the result, or None if its text does not render as the draft has."""
         base, draft = self._base, attempt.draft
-        fields, output = written(draft.tree.root), attempt.output
+        fields, output = draft.tree.root.written(), attempt.output
         if base.is_new:
             fields, output = self._with_plan_user(fields, attempt)
             text: str | None = format_file({**self._settings, **fields}, draft.notes, self._facts.warehouse)
+        elif base.edit:
+            text = base.edit(draft.tree.root, draft.notes)
         else:
             text = insert(base.text, fields, draft.notes) if fields else base.text
         expected = format_output(SOURCE_NAME, output.manifests.values())
@@ -225,12 +235,13 @@ class _Converter:
             return draft.key_files.get(path) or base.read_key(path)
 
         with suppress(PlatformError):
-            rendered = render(text or "", source_name=SOURCE_NAME, read_key=read_key, existing_output=expected)
+            rendered = render(
+                text or "", source_name=SOURCE_NAME, read_key=read_key, existing_output=expected, folder=base.folder
+            )
             if text and rendered.text == expected:
                 left = tuple(self._left(output))
-                return Conversion(
-                    text, expected, draft.key_files, left, tuple(self._describe_additions(attempt.placement))
-                )
+                additions = tuple(self._describe_additions(attempt.placement))
+                return Conversion(text, expected, draft.key_files, left, additions, draft.notes)
         return None
 
     def _with_plan_user(self, fields: dict[str, Any], attempt: _Attempt) -> tuple[dict[str, Any], Output]:

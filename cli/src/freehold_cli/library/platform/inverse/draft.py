@@ -19,7 +19,7 @@ from freehold_cli.library.platform.inverse.existing import add_existing, is_impo
 from freehold_cli.library.platform.inverse.facts import Facts
 from freehold_cli.library.platform.inverse.parts import SECTIONS, SETTINGS, Grant, Object, Part, split_name
 from freehold_cli.library.platform.inverse.placement import Placement
-from freehold_cli.library.platform.inverse.tree import Path, Tree, written
+from freehold_cli.library.platform.inverse.tree import Path, Tree
 from freehold_cli.library.platform.resources import (
     BUILT_IN_DEFAULTS,
     KEY_FIELDS,
@@ -52,8 +52,8 @@ class Draft:
         self._placement = placement
         self._long = long
         self._facts = facts
-        self._defaults = written(base.root.get("defaults")) or {}
-        self._parent = written(base.platform.settings).get("parentRole", DEFAULT_PARENT)
+        self._defaults = base.root.get("defaults").written() or {}
+        self._parent = base.platform.settings.written().get("parentRole", DEFAULT_PARENT)
         self._watched = {grant.role for grant in base.output.grants if grant.field.startswith("members.")}
         self._with_grants = {(grant.key[0], grant.role) for grant in base.output.grants}
         self._warehouses = {
@@ -68,7 +68,7 @@ class Draft:
         placement = self._placement
         objects = sorted(placement.objects.values(), key=lambda found: found.parts)
         new_roles = [found.parts[0] for found in objects if found.kind == "AccountRole"]
-        if self._base.is_new:
+        if self._base.is_new and not self._base.has_conventions:
             self._choose_conventions(objects, new_roles)
         self._write_databases(objects)
         for warehouse in (found for found in objects if found.kind == "Warehouse"):
@@ -137,7 +137,7 @@ class Draft:
         written_fields = {found.parts[0]: self._write_object(found) for found in objects if found.kind == "Database"}
         schemas = [found for found in objects if found.kind == "Schema"]
         for name in {schema.parts[0] for schema in schemas} & old.keys():
-            written_fields[name] = written(old[name].node)
+            written_fields[name] = old[name].node.written()
         for schema in schemas:
             database = written_fields[schema.parts[0]]
             path = (*_path("databases", schema.parts[0], old), "schemas")
@@ -220,7 +220,7 @@ class Draft:
     def _write_types(self, path: Path, grants: Mapping[Grant, Grant], old: Entry | None) -> tuple[str, ...]:
         """Write `types` unless the default is right, and return the value in effect."""
         if old:
-            return _types(written(old.node))
+            return _types(old.node.written())
         default = _types(self._defaults.get("roles", {}))
         types = self._common_types(grants, default)
         if types is None or types == default:

@@ -1,4 +1,4 @@
-"""Insertion of entries and items into the text of a platform file.
+"""Insertion of entries and items into the text of a platform file, and the replacement of single values.
 
 ruamel.yaml finds the places, and the new text is put between the old characters. A file that is loaded and dumped
 again would keep its comments, but not its spacing and line breaks.
@@ -8,22 +8,23 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ruamel.yaml import YAML
 from ruamel.yaml.error import YAMLError
-from ruamel.yaml.nodes import CollectionNode, MappingNode, Node, ScalarNode
+from ruamel.yaml.events import ScalarEvent
+from ruamel.yaml.nodes import CollectionNode, MappingNode, Node, ScalarNode, SequenceNode
 
 from freehold_cli.library.platform.inverse.text import Notes, format_fields
 from freehold_cli.library.platform.inverse.tree import Path
-from freehold_cli.library.yaml_text import WIDTH, format_flow, split_flow, split_items
+from freehold_cli.library.yaml_text import WIDTH, format_comment, format_flow, split_flow, split_items
 
 _COMMENT_LINE = re.compile(r"( *)#[^\n]*(?:\n|\Z)")
 
 
 class _Insertion(NamedTuple):
-    """A text in place of the characters from `start` to `end`. Only an empty value is replaced.
+    """A text in place of the characters from `start` to `end`.
 
     Attributes:
         pieces: They follow the text, each after a space or, if the line is full, on a new line with `indent` spaces.
@@ -49,16 +50,59 @@ class _Insertion(NamedTuple):
 
 def insert(text: str, additions: Mapping[str, Any], notes: Notes) -> str | None:
     """Return a file with further fields in its maps and further items in its lists, or None if it cannot be read."""
+    root = _compose(text)
+    return _apply(text, _Editor(text, notes).extend(root, additions, (), 2)) if root else None
+
+
+def insert_first(text: str, key: str, comment: str) -> str:
+    """Return a file whose first field is a blank `key`, below the comments at its top."""
+    root = _compose(text)
+    if root is None or root.flow_style:
+        return text
+    start = root.value[0][0].start_mark
+    position = start.index - start.column
+    return _apply(text, [_Insertion(position, position, f"{format_comment(comment)}{' ' * start.column}{key}:\n")])
+
+
+def rewrite(text: str, old: Mapping[str, Any], new: Mapping[str, Any], notes: Notes) -> str | None:
+    """Return a file that has the values `new` in place of `old`, or None if it cannot be read.
+
+    Only the smallest values that differ are written again, so the comments of all others stay.
+    """
+    root = _compose(text)
+    if root is None:
+        return None
+    additions: dict[str, Any] = {}
+    reduced = _apply(text, list(_Replacer(text, notes).change_map(root, old, new, additions, 2)))
+    return insert(reduced, additions, notes)
+
+
+def replace_words(text: str, words: Mapping[str, str]) -> str:
+    """Return a file in whose keys and values some whole words are replaced. Its comments stay."""
+    scalars = (event for event in YAML(typ="safe", pure=True).parse(text) if isinstance(event, ScalarEvent))
+    pieces = []
+    position = 0
+    for scalar in scalars if words else ():
+        start, end = scalar.start_mark.index, scalar.end_mark.index
+        pieces += (text[position:start], re.sub(r"[\w$]+", lambda word: words.get(word[0], word[0]), text[start:end]))
+        position = end
+    return "".join(pieces) + text[position:]
+
+
+def _compose(text: str) -> Any:
     try:
-        root = YAML(typ="safe", pure=True).compose(text)
+        return YAML(typ="safe", pure=True).compose(text)
     except YAMLError:
         return None
+
+
+def _apply(text: str, insertions: Iterable[_Insertion]) -> str:
     newline = "\r\n" if "\r\n" in text else "\n"
     lacks_last_newline = not text.endswith("\n")
     pieces = []
     position = column = 0
     # The sort is stable, and the insertions into a value come before those that follow it.
-    for insertion in sorted(_Editor(text, notes).extend(root, additions, (), 2), key=lambda found: found.start):
+    for insertion in sorted(insertions, key=lambda found: found.start):
         start, end = insertion.start, insertion.end
         pieces.append(text[position:start])
         column = _column_after(pieces[-1], column)
@@ -147,8 +191,75 @@ class _Editor:
     def _end_of_last(self, node: Node) -> int:
         if not isinstance(node, MappingNode):
             return self._end(node.value[-1])
-        key, value = node.value[-1]
+        return self._end_of_field(*node.value[-1])
+
+    def _end_of_field(self, key: Node, value: Node) -> int:
         return self._text.index(":", key.end_mark.index) + 1 if _is_blank(value) else self._end(value)
+
+
+class _Replacer(_Editor):
+    """Finds the removals and the replacements. It leaves new fields and items to `insert`, in `additions`."""
+
+    def change_map(
+        self, node: Node, old: Mapping[str, Any], new: Mapping[str, Any], additions: dict[str, Any], indent: int
+    ) -> Iterator[_Insertion]:
+        """Yield the edits of a map, which may be blank. `indent` is that of a line which continues it in brackets."""
+        additions.update({key: value for key, value in new.items() if key not in old})
+        if not isinstance(node, MappingNode):
+            return
+        yield from self._remove(node, [index for index, (key, _) in enumerate(node.value) if key.value not in new])
+        for key, value in node.value:
+            name = key.value
+            if name not in new or repr(old[name]) == repr(new[name]):
+                continue
+            inner_indent = indent if node.flow_style else key.start_mark.column + 2
+            start = self._text.index(":", key.end_mark.index) + 1
+            added = yield from self._change(value, old[name], new[name], start, inner_indent)
+            if added:
+                additions[name] = added
+
+    def _change(self, node: Node, old: Any, new: Any, start: int, indent: int) -> Generator[_Insertion, None, Any]:
+        """Yield the edits of a value that follows the colon before `start`, and return its additions."""
+        if isinstance(old, dict) and isinstance(new, dict) and new:
+            added: dict[str, Any] = {}
+            yield from self.change_map(node, old, new, added, indent)
+            return added
+        if isinstance(node, SequenceNode) and isinstance(new, list) and len(new) >= len(old):
+            for item, before, after in zip(node.value, old, new, strict=False):
+                if before != after:
+                    first, *others = split_flow(after)
+                    item_indent = indent if node.flow_style else item.start_mark.column + 2
+                    yield _Insertion(item.start_mark.index, self._end(item), first, others, item_indent)
+            return new[len(old) :]
+        end = start if _is_blank(node) else self._end(node)
+        if isinstance(new, dict) and new:
+            yield _Insertion(start, end, "")
+            return new
+        first, *others = split_flow(new)
+        yield _Insertion(start, end, f" {first}", others, indent)
+        return None
+
+    def _remove(self, node: MappingNode, removed: Sequence[int]) -> Iterator[_Insertion]:
+        """Yield the removals of some fields, by their positions. A comment at the end of a line stays."""
+        starts = [key.start_mark.index for key, _ in node.value]
+        ends = [self._end_of_field(key, value) for key, value in node.value] if removed else []
+        last_kept = max(set(range(len(starts))) - set(removed), default=-1)
+        for index in removed:
+            if not node.flow_style:
+                yield self._remove_lines(starts[index], ends[index])
+            elif index < last_kept:
+                yield _Insertion(starts[index], starts[index + 1], "")
+        if node.flow_style and last_kept < len(starts) - 1:
+            is_emptied = last_kept < 0
+            start = starts[0] if is_emptied else ends[last_kept]
+            yield _Insertion(start, node.end_mark.index - 1 if is_emptied else ends[-1], "")
+
+    def _remove_lines(self, start: int, end: int) -> _Insertion:
+        line_start = self._text.rfind("\n", 0, start) + 1
+        line_end = self._text.find("\n", end - 1) + 1 or len(self._text)
+        if (comment := self._text.find("#", end, line_end)) >= 0:
+            return _Insertion(start, comment, "")
+        return _Insertion(line_start, line_end, "")
 
 
 def _is_blank(node: Node) -> bool:

@@ -70,6 +70,7 @@ class Conversion:
         output: The result of `render` for `text`. It has the resource names, so it cannot be rendered from scratch.
         key_files: The text of each new key file, by its path relative to the platform file.
         additions: A sentence for each object and grant that the file has gained.
+        notes: The comments above the new entries, by their section and key.
     """
 
     text: str
@@ -77,3 +78,4 @@ class Conversion:
     key_files: Mapping[str, str]
     left: tuple[Left, ...]
     additions: tuple[str, ...]
+    notes: Mapping[tuple[str, ...], Sequence[str]] = field(default_factory=dict)

@@ -64,10 +64,3 @@ def with_additions(base: Node, additions: Node) -> Node:
     if isinstance(base.value, list) and isinstance(additions.value, list):
         return base.at(base.items + additions.items)
     return additions
-
-
-def written(node: Node) -> Any:
-    """Return a value without places. Unlike `Node.plain`, it keeps the nulls, which cancel defaults."""
-    if isinstance(node.value, dict):
-        return {key: written(child) for key, child in node.fields.items()}
-    return [written(item) for item in node.items] if isinstance(node.value, list) else node.value

@@ -47,6 +47,16 @@ class Trial:
         self._facts = facts
         self._reserved = reserved
         self._checked: dict[str, tuple[list[str], list[str]]] = {}
+        self._tolerated = self._find_tolerated() if base.edit else set()
+
+    def _find_tolerated(self) -> set[Problem]:
+        """Return the slips that an account has only without the others, such as an exception for their schema."""
+        base = self._base
+        problems: list[Problem] = []
+        platform = read_platform(base.root, problems)
+        existing = list(base.output.manifests.values())
+        names = assign_names(build_resources(platform, base.read_key, problems), existing, problems)
+        return {*problems, *find_slips(base.text, base.root, platform, names, existing, None)}
 
     def render(
         self, additions: Node, placement: Placement, key_files: Mapping[str, str], problems: list[Problem]
@@ -62,8 +72,9 @@ class Trial:
         existing = [*base.output.manifests.values(), *base.existing, *self._kept_names(placement)]
         names = assign_names(resources, existing, problems, self._reserved)
         output = Output(build_manifests(platform, names, problems, [], self._check))
-        if not problems:
+        if self._tolerated.issuperset(problems):
             problems += find_slips(base.text, root, platform, names, list(output.manifests.values()), None)
+        problems[:] = [problem for problem in problems if problem not in self._tolerated]
         return output
 
     def _check(self, manifest: Manifest) -> tuple[list[str], list[str]]:

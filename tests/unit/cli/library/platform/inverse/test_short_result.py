@@ -15,7 +15,7 @@ from benchmarks.account.company import Company
 from freehold.kube.objects import Key
 from freehold_cli.library.manifests.migration import with_settings
 from freehold_cli.library.planner.review.summary import Review
-from freehold_cli.library.platform.environments import PLACEHOLDER
+from freehold_cli.library.platform.accounts import PLACEHOLDER
 from freehold_cli.library.platform.inverse.convert import write_platform
 from freehold_cli.library.platform.inverse.facts import Conversion, Facts, Manifest, Origin
 from freehold_cli.library.platform.render import render

@@ -7,6 +7,12 @@ inputs:
   path:
     description: Helm chart, kustomization, directory or file with the manifests, relative to the root of the repository.
     required: true
+  account:
+    description: Account of this job, such as `ACME-PROD`. The job fails if the platform file gives `path` to another, or if the login is to another.
+    default: ""
+  accounts:
+    description: Number of jobs that plan an account. The job fails if the platform file has more accounts.
+    default: "1"
   recursive:
     description: Whether to read the subdirectories of plain files. Set it only if the tool that applies them does too.
     default: "false"
@@ -47,6 +53,7 @@ runs:
       run: python3 -BEs "$GITHUB_ACTION_PATH/nightly.py"
       env:
         GITHUB_TOKEN: ${{ github.token }}
+        PLAN_ACCOUNT: ${{ inputs.account }}
         PLAN_NIGHTLY_WORKFLOW: ${{ inputs.nightly-workflow }}
 
     # This step reads the files of the pull request, so it gets no token.
@@ -56,6 +63,8 @@ runs:
       run: python3 -BEs "$GITHUB_ACTION_PATH/plan.py" "$RUNNER_TEMP/freehold/bin/freehold"
       env:
         PLAN_PATH: ${{ inputs.path }}
+        PLAN_ACCOUNT: ${{ inputs.account }}
+        PLAN_ACCOUNTS: ${{ inputs.accounts }}
         PLAN_RECURSIVE: ${{ inputs.recursive }}
         PLAN_FAIL_ON: ${{ inputs.fail-on }}
         PLAN_RULES: ${{ inputs.rules }}
@@ -71,6 +80,7 @@ runs:
       env:
         GITHUB_TOKEN: ${{ github.token }}
         PLAN_PATH: ${{ inputs.path }}
+        PLAN_ACCOUNT: ${{ inputs.account }}
         PLAN_APPROVALS: ${{ inputs.approvals }}
         PLAN_FILE: ${{ steps.plan.outputs.file }}
         PLAN_BASE: ${{ steps.plan.outputs.base }}

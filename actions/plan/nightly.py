@@ -21,7 +21,9 @@ from urllib.parse import quote
 
 from github_api import list_items, request, send
 
-_ARTIFACT, _FILE = "freehold-nightly", "nightly.json"
+_ARTIFACT = "-".join(filter(None, ("freehold-nightly", os.environ["PLAN_ACCOUNT"])))
+"""The nightly workflow has a job for each account, and the artifacts of a run need distinct names."""
+_FILE = "nightly.json"
 _EVENTS = ("schedule", "workflow_dispatch")
 _MAX_RUNS = 20
 """The runs whose artifacts are listed. Without the variable FREEHOLD_UPLOAD, none has the file."""
@@ -66,7 +68,9 @@ def _fetch(workflow: str) -> bytes:
             raise NoFileError("GitHub has refused to list or send it; give the job `actions: read`") from error
         if error.code not in (HTTPStatus.NOT_FOUND, HTTPStatus.GONE):
             raise
-    raise NoFileError(f"no recent run of {workflow!r} on the default branch has kept one; see that workflow's comments")
+    raise NoFileError(
+        f"no recent run of {workflow!r} on the default branch has kept {_ARTIFACT!r}; see that workflow's comments"
+    )
 
 
 def _list_runs(workflow: str, repository: Any) -> Iterator[Any]:

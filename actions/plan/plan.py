@@ -45,6 +45,9 @@ def _options() -> list[str]:
         raise _error(f"recursive is {recursive!r}; use true or false")
     if recursive == "true":
         options.append("--recursive")
+    options.append(f"--gated-accounts={os.environ['PLAN_ACCOUNTS']}")
+    if account := os.environ["PLAN_ACCOUNT"]:
+        options.append(f"--account={account}")
     if nightly := os.environ["PLAN_NIGHTLY"]:
         options.append(f"--nightly={nightly}")
     if categories := os.environ["PLAN_FAIL_ON"].replace(",", " ").split():
@@ -82,6 +85,9 @@ def _manifests(path: Path, folder: Path) -> tuple[Path, Path]:
     head, base = _in_both_branches("path", path, folder)
     empty = folder / "empty"
     empty.mkdir()
+    if not head.exists() and os.environ["PLAN_ACCOUNT"]:
+        # The account may have moved to a folder that no job plans.
+        raise _error(f"the pull request has no {str(path)!r}; restore it, or change the job of its account too")
     if not head.exists():
         return empty, base
     if not base.exists():

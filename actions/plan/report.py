@@ -124,13 +124,18 @@ def _count_approvals(pull: PullRequest) -> int:
 
 def _format(path: str, plan: str, failure: str | None, pull: PullRequest) -> str:
     run = "{GITHUB_SERVER_URL}/{GITHUB_REPOSITORY}/actions/runs/{GITHUB_RUN_ID}".format_map(os.environ)
-    shown = " ".join(path[-_SHOWN_PATH:].replace("`", "'").split())
-    parts = [f"`{shown}` at {pull.commit[:12]} ([log]({run}))"]
+    account = os.environ["PLAN_ACCOUNT"]
+    subject = f"{_as_code(path)} of account {_as_code(account)}" if account else _as_code(path)
+    parts = [f"{subject} at {pull.commit[:12]} ([log]({run}))"]
     if failure:
         parts.append(f"**{failure}**")
     if plan:
         parts.append(plan)
     return "\n\n".join(parts) + "\n"
+
+
+def _as_code(text: str) -> str:
+    return "`" + " ".join(text[-_SHOWN_PATH:].replace("`", "'").split()) + "`"
 
 
 def _write_comment(pull: PullRequest, path: str, text: str) -> None:

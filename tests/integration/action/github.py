@@ -258,6 +258,12 @@ class Runner:
         return result
 
 
+def for_job(values: Mapping[str, Any], row: Mapping[str, str], total: int = 1) -> dict[str, str]:
+    """Return the `with` or the `env` of a workflow's step in the job for a row of its matrix. Secrets are empty."""
+    context = {f"matrix.{name}": value for name, value in row.items()} | {"strategy.job-total": str(total)}
+    return {name: "" if "secrets" in str(text) else _evaluate(str(text), context) for name, text in values.items()}
+
+
 def _evaluate(text: str, context: Mapping[str, str]) -> str:
     """Replace the expressions in a text. An output that is not set is empty."""
 

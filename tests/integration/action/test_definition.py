@@ -51,7 +51,17 @@ def test_plan_runs_only_for_the_default_branch_and_again_for_a_new_target() -> N
         workflow = yaml.safe_load(text)
         types = ["opened", "synchronize", "reopened", "edited"]
         assert workflow[True] == {"pull_request": {"branches": ["main"], "types": types}}
-        assert "if" not in workflow["jobs"]["plan"]
+        for job in workflow["jobs"].values():
+            assert job.get("if") == ("${{ always() }}" if "needs" in job else None)
+
+
+def test_required_check_passes_only_if_the_jobs_of_all_accounts_have() -> None:
+    jobs = yaml.safe_load((FILES / ".github/workflows/plan.yaml").read_text())["jobs"]
+    (step,) = jobs["plan"]["steps"]
+    assert (jobs["plan"]["needs"], step["env"]) == ("account", {"RESULT": "${{ needs.account.result }}"})
+    results = ("success", "failure", "cancelled", "skipped")
+    runs = (subprocess.run(["/bin/sh", "-c", step["run"]], env={"RESULT": result}, check=False) for result in results)
+    assert [run.returncode for run in runs] == [0, 1, 1, 1]
 
 
 def test_nightly_run_waits_for_the_variable_that_its_setup_names() -> None:

@@ -13,7 +13,8 @@ from tests.integration.action.github import ACTION, GitHubApi, Job, Runner
 
 WORKFLOW = FILES / ".github/workflows" / ACTION["inputs"]["nightly-workflow"]["default"]
 UPLOAD = yaml.safe_load(WORKFLOW.read_text())["jobs"]["rules"]["steps"][-1]["with"]
-ARTIFACT, FILE = UPLOAD["name"], Path(UPLOAD["path"]).name
+ACCOUNT = "ACME-PROD"
+ARTIFACT, FILE = UPLOAD["name"].replace("${{ matrix.account }}", ACCOUNT), Path(UPLOAD["path"]).name
 FORK = {"id": 99}
 TAGGED_COMMIT = "d" * 40
 LIMIT = 64 << 20
@@ -36,9 +37,18 @@ def upload(api: GitHubApi, content: bytes, workflow: str = WORKFLOW.name, **run:
 
 
 def fetch(runner: Runner, **inputs: str) -> Job:
-    job = runner.run_only("nightly", inputs)
+    job = runner.run_only("nightly", {"account": ACCOUNT, **inputs})
     assert job.passed, job.log
     return job
+
+
+def test_each_job_gets_the_file_of_its_own_account(runner: Runner) -> None:
+    run_id = runner.api.add_run()
+    for name in ("freehold-nightly", ARTIFACT, "freehold-nightly-ACME-DEV"):
+        runner.api.add_artifact(run_id, name, zipped(name.encode()))
+    for account, name in (("", "freehold-nightly"), (ACCOUNT, ARTIFACT), ("ACME-DEV", "freehold-nightly-ACME-DEV")):
+        assert Path(fetch(runner, account=account).outputs["file"]).read_text() == name
+    assert "has kept 'freehold-nightly-ACME-QA'" in fetch(runner, account="ACME-QA").log
 
 
 def fetched(runner: Runner) -> bytes:

@@ -20,7 +20,7 @@ from tests.harness.clients.gate import PROVIDER_CONFIG
 from tests.harness.fakes.emulated_account import OUR_ROLE
 from tests.harness.fakes.estate import Estate
 from tests.harness.processes.emulator import EmulatorProcess
-from tests.integration.action.github import GitHubApi, Runner
+from tests.integration.action.github import GitHubApi, Runner, for_job
 from tests.integration.action.test_nightly import FILE, WORKFLOW, upload
 from tests.integration.action.test_report import review
 from tests.integration.action.test_steps import open_pull_request
@@ -30,8 +30,9 @@ KEY = rsa.generate_private_key(public_exponent=65537, key_size=2048)
 PUBLIC_KEY = KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
 PRIVATE_KEY = KEY.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
 SETUP = [f"CREATE ROLE {OUR_ROLE}", f"GRANT ROLE ACCOUNTADMIN TO ROLE {OUR_ROLE}", *USERS]
-PLAN_STEP = yaml.safe_load((FILES / ".github/workflows/plan.yaml").read_text())["jobs"]["plan"]["steps"][-1]
+PLAN_STEP = yaml.safe_load((FILES / ".github/workflows/plan.yaml").read_text())["jobs"]["account"]["steps"][-1]
 REPORT_STEP = yaml.safe_load(WORKFLOW.read_text())["jobs"]["rules"]["steps"][-3]
+ROW = {"account": "ACME-PROD", "folder": "manifests", "warehouse": "REPORTING"}
 GENERATED = "manifests/platform.generated.yaml"
 
 
@@ -70,10 +71,9 @@ def login(step: dict[str, dict[str, str]], emulator: EmulatorProcess, folder: Pa
     ignored = ("SNOWFLAKE_", "GITHUB_", "KUBERNETES_", "PYTHON")
     return {
         **{name: value for name, value in os.environ.items() if not name.startswith(ignored)},
-        **step["env"],
+        **for_job(step["env"], ROW),
         "KUBECONFIG": os.devnull,
         "SNOWFLAKE_HOME": str(folder),
-        "SNOWFLAKE_ACCOUNT": "ACME-PROD",
         "SNOWFLAKE_HOST": emulator.host,
         "SNOWFLAKE_PORT": str(emulator.port),
         "SNOWFLAKE_CUSTOM_ROOT_STORE_PATH": str(folder / "ca.pem"),
@@ -86,7 +86,7 @@ def test_grant_on_a_view_needs_approvals_without_the_nightly_file_and_fails_with
 ) -> None:
     runner = Runner(api, tmp_path / "workspace", temp, login(PLAN_STEP, emulator, tmp_path))
     open_pull_request(runner, repository(BASE.replace(*READS_MARTS)), base=repository(BASE))
-    inputs = {name: str(value) for name, value in PLAN_STEP["with"].items()}
+    inputs = for_job(PLAN_STEP["with"], ROW)
 
     job = runner.run(inputs | {"fail-on": "drops-data"})
     assert (job.passed, job.outputs["exit-code"]) == (False, "3"), job.log + job.summary

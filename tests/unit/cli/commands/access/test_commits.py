@@ -227,7 +227,9 @@ def nightly_arguments(temporary: Path) -> list[str]:
     """Return the arguments of `freehold` in the nightly workflow."""
     steps = yaml.safe_load(Path(".github/workflows/rules.yaml").read_text())["jobs"]["rules"]["steps"]
     (script,) = (step["run"] for step in steps if '/freehold" report' in step.get("run", ""))
-    words = shlex.split(script.replace("\\\n", "").replace("$RUNNER_TEMP", str(temporary)))
+    words = shlex.split(
+        script.replace("\\\n", "").replace("$RUNNER_TEMP", str(temporary)).replace("$SNOWFLAKE_ACCOUNT", "O-A")
+    )
     return words[words.index("report") : words.index(">")]
 
 

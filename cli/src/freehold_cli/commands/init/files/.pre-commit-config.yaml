@@ -7,5 +7,5 @@ repos:
         name: freehold render
         entry: freehold render
         language: system
-        files: ^(platform\.yaml|keys/.*|manifests/platform\.generated\.yaml)$
+        files: ^(platform\.yaml|keys/.*|[^/]+/platform\.generated\.yaml)$
         pass_filenames: false

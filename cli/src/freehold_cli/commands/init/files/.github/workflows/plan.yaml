@@ -1,6 +1,7 @@
 # Posts the plan of each pull request as a comment. To set it up:
 #
 # 1. Replace OWNER and COMMIT with those of the Freehold release that you run, and set your account below.
+#    Also write it into platform.yaml, as `account`, unless the file has it.
 #    If your default branch is not `main`, set that too.
 # 2. Create keys/plan.pub as in keys/README.md, uncomment `planUser` in platform.yaml, and render.
 #    Run the SQL of `freehold role-script` again, as in README.md, and `freehold apply`.
@@ -11,7 +12,8 @@
 # 5. In the rules of the branch, require one approval, the review of a code owner, the check `plan` and up-to-date
 #    branches, and dismiss stale approvals. Without the code owner's review, a pull request can edit this file to pass.
 #
-# Give the job no `if`: GitHub counts a skipped job as passed. A merge queue is not supported.
+# Each account of platform.yaml needs a line in the matrix, with the name of the secret that has its own key.
+# Do not change the `if` of the job `plan`: GitHub counts a skipped job as passed. A merge queue is not supported.
 name: plan
 on:
   pull_request:
@@ -19,19 +21,34 @@ on:
     types: [opened, synchronize, reopened, edited] # a new target branch is an edit
 permissions: {contents: read, pull-requests: write, actions: read} # actions: for the file of the nightly workflow
 jobs:
-  plan:
+  account:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {account: MYORG-MYACCOUNT, folder: manifests, key: SNOWFLAKE_PRIVATE_KEY}
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 2, persist-credentials: false} # the merge commit and the target branch
       - uses: OWNER/freehold/actions/plan@COMMIT
         with:
-          path: manifests
+          path: ${{ matrix.folder }}
+          account: ${{ matrix.account }}
+          accounts: ${{ strategy.job-total }} # an account without a job fails the others
           fail-on: gains-access,drops-data,removes-protection
           approvals: 2 # for a change in one of these classes
           rules: rules.yaml # no approval lifts a rule
         env:
-          SNOWFLAKE_ACCOUNT: MYORG-MYACCOUNT
+          SNOWFLAKE_ACCOUNT: ${{ matrix.account }}
           SNOWFLAKE_USER: FREEHOLD_PLAN
           SNOWFLAKE_ROLE: PLAN_READER
-          SNOWFLAKE_PRIVATE_KEY_RAW: ${{ secrets.SNOWFLAKE_PRIVATE_KEY }}
+          SNOWFLAKE_PRIVATE_KEY_RAW: ${{ secrets[matrix.key] }}
+  plan: # the required check
+    needs: account
+    if: ${{ always() }}
+    runs-on: ubuntu-24.04
+    steps:
+      - run: test "$RESULT" = success
+        env:
+          RESULT: ${{ needs.account.result }}

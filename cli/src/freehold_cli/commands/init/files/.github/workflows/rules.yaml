@@ -21,7 +21,9 @@
 # Without the upload, run the command yourself to see which rule is broken.
 #
 # The plan of a pull request reads nightly.json, to follow views and to show the use of the access that it removes.
-# It finds this workflow by the name of its file.
+# It finds this workflow by the name of its file, and the artifact by the name of its account.
+#
+# Each account of platform.yaml needs a line in the matrix, and its own user and environment as in steps 2 and 3.
 name: rules
 on:
   schedule: [{cron: "17 3 * * *"}]
@@ -30,8 +32,13 @@ permissions: {contents: read}
 jobs:
   rules:
     if: vars.FREEHOLD_NIGHTLY == 'true' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {account: MYORG-MYACCOUNT, environment: report, warehouse: REPORTING}
     runs-on: ubuntu-24.04
-    environment: report
+    environment: ${{ matrix.environment }}
     env:
       MAY_UPLOAD: >-
         ${{ vars.FREEHOLD_UPLOAD == 'true'
@@ -46,19 +53,24 @@ jobs:
       - name: Check the rules # exit code 3 means that a rule is broken
         run: |
           mkdir "$RUNNER_TEMP/report"
-          "$RUNNER_TEMP/freehold/bin/freehold" report --rules rules.yaml --usage --nightly-out "$RUNNER_TEMP/nightly.json" \
+          "$RUNNER_TEMP/freehold/bin/freehold" report --account "$SNOWFLAKE_ACCOUNT" --rules rules.yaml \
+            --usage --nightly-out "$RUNNER_TEMP/nightly.json" \
             --output json --out "$RUNNER_TEMP/report/snapshot.json" > "$RUNNER_TEMP/report/output.txt" 2>&1
         env:
-          SNOWFLAKE_ACCOUNT: MYORG-MYACCOUNT
+          SNOWFLAKE_ACCOUNT: ${{ matrix.account }}
           SNOWFLAKE_USER: FREEHOLD_REPORT
           SNOWFLAKE_ROLE: FREEHOLD_REPORT
-          SNOWFLAKE_WAREHOUSE: REPORTING
+          SNOWFLAKE_WAREHOUSE: ${{ matrix.warehouse }}
           SNOWFLAKE_PRIVATE_KEY_RAW: ${{ secrets.SNOWFLAKE_REPORT_PRIVATE_KEY }}
       - name: Keep the snapshot # also if a rule is broken
         if: ${{ !cancelled() && env.MAY_UPLOAD == 'true' }}
         uses: actions/upload-artifact@v7
-        with: {name: report, path: "${{ runner.temp }}/report", retention-days: 400}
+        with: {name: "report-${{ matrix.account }}", path: "${{ runner.temp }}/report", retention-days: 400}
       - name: Keep the file for plans
         if: ${{ !cancelled() && env.MAY_UPLOAD == 'true' }}
         uses: actions/upload-artifact@v7
-        with: {name: freehold-nightly, path: "${{ runner.temp }}/nightly.json", retention-days: 7, if-no-files-found: ignore}
+        with:
+          name: freehold-nightly-${{ matrix.account }}
+          path: ${{ runner.temp }}/nightly.json
+          retention-days: 7
+          if-no-files-found: ignore

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -71,6 +72,11 @@ class Repository:
     def clone(self, name: str) -> Repository:
         self.git(f"clone --quiet --config user.name={name} . ../{name}")
         return replace(self, folder=self.folder.with_name(name))
+
+    def get(self, kind: str, name: str) -> dict[str, Any]:
+        resource = self.tenant.get(kind, name)
+        assert resource
+        return resource
 
     def name_of(self, role: str) -> str:
         """Return the name of the resources of a role, such as `intern`."""

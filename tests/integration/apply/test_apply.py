@@ -82,7 +82,7 @@ def test_kubectl_continues_a_set_that_apply_has_made(repository: Repository) -> 
     )
     assert output.count(" pruned") == 2
     assert "conflict" not in output
-    assert "freehold.dev/last-apply" in repository.tenant.get("ConfigMap", "platform")["metadata"]["annotations"]
+    assert "freehold.dev/last-apply" in repository.get("ConfigMap", "platform")["metadata"]["annotations"]
 
 
 def test_only_the_changed_manifests_are_written(repository: Repository) -> None:
@@ -116,7 +116,7 @@ def test_removed_annotation_and_client_side_field_are_removed(repository: Reposi
     assert "/w: annotation freehold.dev/force-destroy" in repository.apply()
     repository.write_manifest("manifests/w.yaml", "Warehouse", "w", spec={"name": "X_W"})
     repository.apply()
-    stored = repository.tenant.get("Warehouse", "w")
+    stored = repository.get("Warehouse", "w")
     assert "comment" not in stored["spec"]
     assert "freehold.dev/force-destroy" not in stored["metadata"].get("annotations", {})
 
@@ -139,22 +139,22 @@ def test_config_map_of_another_purpose_is_not_taken(repository: Repository) -> N
 def test_listed_kinds_without_a_crd_are_ignored(repository: Repository) -> None:
     repository.apply()
     name = "applyset.kubernetes.io/contains-group-kinds"
-    kinds = repository.tenant.get("ConfigMap", "platform")["metadata"]["annotations"][name]
+    kinds = repository.get("ConfigMap", "platform")["metadata"]["annotations"][name]
     gone = "Gone.example.com,Pipe.snowflake.freehold.dev"
     repository.tenant.kubectl("annotate", "--overwrite", "configmap", "platform", f"{name}={kinds},{gone}")
     repository.write_platform(PLATFORM.replace(INTERN, ""))
     repository.apply()
     assert not repository.has_role("X_INTERN")
-    assert repository.tenant.get("ConfigMap", "platform")["metadata"]["annotations"][name] == kinds
+    assert repository.get("ConfigMap", "platform")["metadata"]["annotations"][name] == kinds
 
 
 def test_provider_config_and_its_secret_are_not_deleted_while_in_use(repository: Repository) -> None:
     tenant = repository.tenant
     repository.write_manifest(
-        "manifests/p.yaml", "ProviderConfig", "default", spec=tenant.get("ProviderConfig", "default")["spec"]
+        "manifests/p.yaml", "ProviderConfig", "default", spec=repository.get("ProviderConfig", "default")["spec"]
     )
     repository.write_manifest(
-        "manifests/s.yaml", "Secret", "default", "v1", data=tenant.get("Secret", "default")["data"]
+        "manifests/s.yaml", "Secret", "default", "v1", data=repository.get("Secret", "default")["data"]
     )
     repository.apply()
     for file, kind, user in (("s.yaml", "Secret", "ProviderConfig"), ("p.yaml", "ProviderConfig", "AccountRole")):
@@ -162,7 +162,7 @@ def test_provider_config_and_its_secret_are_not_deleted_while_in_use(repository:
         assert f"{kind} {tenant.namespace}/default would be deleted, but is used by {user}" in repository.apply(
             exit_code=1
         )
-        assert "deletionTimestamp" not in tenant.get(kind, "default")["metadata"]
+        assert "deletionTimestamp" not in repository.get(kind, "default")["metadata"]
 
 
 def test_renamed_manifests_send_no_statement(repository: Repository) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from freehold_cli.commands.apply import progress, sending, writer
+from freehold_cli.commands.apply import parent, progress, sending, writer
 from freehold_cli.commands.apply.checkout import Checkout
 from tests.reliability.model.apply.world import play
 
@@ -45,7 +45,7 @@ MUTANTS: dict[str, list[tuple[Any, str, Any]]] = {
         (sending.Sender, "_check", lambda *_: None),
         (sending, "find_changed_since", lambda *_: []),
         (writer, "precondition_of", lambda _: {}),
-        ("freehold_cli.commands.apply.parent.precondition_of", "", lambda _: {}),
+        (parent, "precondition_of", lambda _: {}),
     ],
 }
 
@@ -53,7 +53,7 @@ MUTANTS: dict[str, list[tuple[Any, str, Any]]] = {
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_mutant_is_found(mutant: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for target, name, value in MUTANTS[mutant]:
-        monkeypatch.setattr(*filter(None, (target, name)), value)
+        monkeypatch.setattr(target, name, value)
 
     def play_all() -> None:
         for number in range(HISTORIES_FOR_ALL_SITUATIONS):

@@ -43,7 +43,7 @@ async def test_edit_waits_until_the_provider_config_is_resumed(rig: AccessEstate
 
 
 def ready_reason(rig: AccessEstate, key: Key) -> str:
-    return next(each["reason"] for each in rig.stored(key)["status"]["conditions"] if each["type"] == "Ready")
+    return str(next(each["reason"] for each in rig.stored(key)["status"]["conditions"] if each["type"] == "Ready"))
 
 
 @pytest.mark.parametrize("is_own", [True, False], ids=["own", "ProviderConfig"])

@@ -141,7 +141,7 @@ def applied(document: dict[str, Any], fields: dict[str, Any], manager: str = "ku
     return stored(document, managedFields=[{"manager": manager, "operation": "Apply", "fieldsV1": fields}], **metadata)
 
 
-ANNOTATED = {"f:metadata": {"f:annotations": {"f:a": {}}}}
+ANNOTATED: dict[str, Any] = {"f:metadata": {"f:annotations": {"f:a": {}}}}
 
 
 @pytest.mark.parametrize(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from freehold_cli.commands.verify.account import GuardedAccount
@@ -26,7 +28,7 @@ async def test_used_account_confirms_each_assumption() -> None:
 
 
 def test_another_answer_contradicts_each_assumption() -> None:
-    listings = (
+    listings: tuple[list[Any], ...] = (
         [({"name": "PDB_KIM", "kind": "PERSONAL DATABASE"},)],
         [({"name": "SHOP", "kind": "STANDARD", "owner": ""},), ()],
         [({"category": "SECURITY", "type": "SAML2 - OKTA"},)],

@@ -200,6 +200,7 @@ class Tool:
     """dbt and an app team in one role. It deploys in a schema of its own and in a declared one, and grants there."""
 
     administrator: Administrator
+    chance: Random
     version: int = 0
 
     def install(self) -> None:
@@ -213,12 +214,12 @@ class Tool:
     def release(self) -> None:
         """Deploy each object again, and give each model other readers."""
         self.version += 1
-        chance, account = self.administrator.chance, self.administrator.account
+        account = self.administrator.account
         for schema in ("TOOL_DB.OWN", "TOOL_DB.DECLARED"):
             account.by_hand(_RELEASE.format(schema=schema, version=self.version), "TOOL")
             for model in (f"TABLE {schema}.MODEL_T", f"VIEW {schema}.MODEL_V"):
                 for role in map(quote, self.administrator.roles[:3]):
-                    change = chance.choice(("GRANT SELECT ON {} TO ROLE {}", "REVOKE SELECT ON {} FROM ROLE {}"))
+                    change = self.chance.choice(("GRANT SELECT ON {} TO ROLE {}", "REVOKE SELECT ON {} FROM ROLE {}"))
                     account.estate.sql(change.format(model, role), "TOOL")
 
 
@@ -264,7 +265,7 @@ def check_account(seed: int) -> None:
     account = ImportedAccount()
     administrator = Administrator(account, Random(seed))  # noqa: S311
     administrator.build()
-    tool = Tool(administrator)
+    tool = Tool(administrator, Random(seed))  # noqa: S311
     tool.install()
     add_objects_of_snowflake(account)
     graph = administrator.access_graph()

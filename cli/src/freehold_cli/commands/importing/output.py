@@ -141,7 +141,8 @@ def exit_on_failures(result: ImportResult) -> None:
             "the import is incomplete, because a read has failed; run the command again, or select fewer objects"
         )
     if result.gaps:
-        remedy = "use --warehouse" if all(gap.needs_warehouse for gap in result.gaps) else PREFLIGHT_ADVICE
+        lacks_warehouse = any(gap.needs_warehouse for gap in result.gaps)
+        remedy = f"use --warehouse, or {PREFLIGHT_ADVICE}" if lacks_warehouse else PREFLIGHT_ADVICE
         raise console.fail(f"the import is incomplete, because not everything is visible; {remedy}")
     if result.failures:
         raise console.fail(f"{pluralize(len(set(result.failures)), 'item')} could not be converted")

@@ -187,6 +187,7 @@ def test_team_is_left_alone(account: ImportedAccount) -> None:
     assert "SALES" not in account.run(*FIRST, "--preflight", "--transfers").stdout
     account.run(*FIRST)
     assert "SALES" not in str(read_specs())
+    assert "SALES_WH" in account.run("import", "--unmanaged").stdout
 
 
 def test_addition_keeps_no_emergency_role_and_no_role_of_a_leaver(account: ImportedAccount) -> None:

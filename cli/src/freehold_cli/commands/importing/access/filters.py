@@ -96,9 +96,9 @@ class GrantFilter:
         dbt grants on each model, and revokes what leaves its configuration. Freehold would grant that again.
         """
         wanted = defaultdict[tuple[str, Parts], set[Parts]](set)
-        for grant in grants:
-            if grant.is_on_relation and not self.is_declared(grant.parts):
-                wanted[grant.type, grant.parts[:1]].add(grant.parts)
+        for object_type, name in {grant.object for grant in grants if grant.is_on_relation}:
+            if not self.is_declared(name):
+                wanted[object_type, name[:1]].add(name)
 
         async def list_relations(key: tuple[str, Parts]) -> Iterable[ListedObject]:
             listed = listed_type_of(key[0])
@@ -107,14 +107,15 @@ class GrantFilter:
             return await inventory.objects_in_schemas(listed, {name[:2] for name in wanted[key]})
 
         # The listing of the account serves all databases.
-        keys = {(key[0], () if selection.is_whole_account else key[1]): key for key in wanted}.values()
+        keys = {(key[0], () if selection.is_whole_account else key[1]): key for key in sorted(wanted)}.values()
         listings = await progress.map(STEP, list_relations, keys)
         platform = {*SYSTEM_ROLES, *(principal.parts[0] for principal in self.own if principal.is_role)}
         is_own = {found.parts: _is_owned_by(found, platform) for listing in listings for found in listing}
         of_tools, unknown = set[Parts](), set[Parts]()
         for (object_type, _), names in wanted.items():
+            listed = listed_type_of(object_type)
             missing = (name for name in names if name not in is_own)
-            unknown.update(name for name in missing if inventory.has_gap(listed_type_of(object_type), name[:2]))
+            unknown.update(name for name in missing if inventory.has_gap(listed, name[:2]))
             of_tools.update(name for name in names if not is_own.get(name))
         return of_tools, unknown
 

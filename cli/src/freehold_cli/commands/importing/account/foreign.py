@@ -57,13 +57,16 @@ class Foreign:
         return TEAM_OBJECT if is_login or listed.owner in self.team_roles else ""
 
 
-async def read_foreign(inventory: Inventory, own_role: str, named_roles: Collection[str]) -> Foreign:
+async def read_foreign(
+    inventory: Inventory, own_role: str, named_roles: Collection[str], *, keeps_teams: bool = False
+) -> Foreign:
     """Return the foreign objects. A team imports its own objects, so the team of `own_role` is not foreign.
 
     The access of a team's role is imported if it is among the `named_roles`. The members of system roles and the
-    access to the databases of every account are imported too, although these have no owner.
+    access to the databases of every account are imported too, although these have no owner. With `keeps_teams`, no
+    team is foreign, because `--unmanaged` also lists what a team has made by hand.
     """
-    roles = {role.parts[0] for role in await inventory.objects(kind_of("ROLE"))}
+    roles = () if keeps_teams else {role.parts[0] for role in await inventory.objects(kind_of("ROLE"))}
     teams = (team for team in team_roles.find_teams(roles) if team_roles.login_role(team) != own_role)
     names = {role for team in teams for role in (team_roles.login_role(team), team_roles.code_role(team))}
     rules = Foreign({}, names, await inventory.sees_all_owners())

@@ -76,9 +76,9 @@ class ImportScope:
     foreign: Foreign = field(default_factory=Foreign)
     transferable: Collection[ObjectKey] | None = None
 
-    async def without_foreign(self) -> ImportScope:
+    async def without_foreign(self, *, keeps_teams: bool = False) -> ImportScope:
         """Return the scope without the objects of Snowflake and of teams. No statement of an import names those."""
-        foreign = await read_foreign(self.inventory, self.own_role, self.selection.roles)
+        foreign = await read_foreign(self.inventory, self.own_role, self.selection.roles, keeps_teams=keeps_teams)
         excluded = (*self.selection.excluded_databases, *foreign.databases)
         return replace(self, selection=replace(self.selection, excluded_databases=excluded), foreign=foreign)
 

@@ -43,7 +43,7 @@ async def find_unmanaged(scope: ImportScope) -> Unmanaged:
     What Snowflake provides, what Freehold logs in with and ownership are left out. Unlike an import, the result has
     people, the schemas of loaders, and the grants of all roles on the selected databases and schemas.
     """
-    scope = await scope.without_foreign()
+    scope = await scope.without_foreign(keeps_teams=True)
     await check_selection(scope)
     details = Details(scope)
     objects = [*await ObjectImporter(scope, details).unclaimed(), *await objects_without_kind(scope)]

@@ -90,7 +90,7 @@ _DATABASE_DESTINATIONS: Destinations = {
     "databases[].passwordConfig": _MANAGED_ROLES,
     **{
         f"databases[].roles[].{field}": _MANAGED_ROLES
-        for field in ("name", "connectionLimit", "createdb", "replication", "inRoles")
+        for field in ("name", "disabled", "connectionLimit", "createdb", "replication", "inRoles")
     },
     **{
         f"databases[].{field}": ("Database", f"spec.{field}")

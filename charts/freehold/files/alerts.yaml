@@ -137,6 +137,7 @@ groups:
       or freehold_undeclared_roles{namespace="freehold-system"}
       or freehold_undeclared_privileges{namespace="freehold-system", kind=~"Share|User"}
       or freehold_resources_with_undeclared_owner{namespace="freehold-system"}
+      or freehold_resources_with_undeclared_logins{namespace="freehold-system"}
       or freehold_resources_with_undeclared_credentials{namespace="freehold-system"}
       or freehold_resources_with_undeclared_settings{namespace="freehold-system"})
     for: 5m

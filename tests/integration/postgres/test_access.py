@@ -345,7 +345,7 @@ def test_later_role_does_not_get_hidden_objects(
     assert each_postgres.query("TABLE notes", access.database, role) == []
 
 
-def test_large_objects_are_shared_from_postgres_18(each_postgres: PostgresServer) -> None:
+def test_large_objects_of_the_owner_are_shared_from_postgres_18(each_postgres: PostgresServer) -> None:
     access = create_database(each_postgres)
     reconcile(each_postgres, access)
     each_postgres.execute("SELECT lo_create(1)", database=access.database, role=access.admin)
@@ -353,9 +353,11 @@ def test_large_objects_are_shared_from_postgres_18(each_postgres: PostgresServer
     reads = {"SELECT lo_get(1)", "SELECT lo_get(2)"}
     writes = {"SELECT lo_put(1, 0, 'x')", "SELECT lo_put(2, 0, 'x')"}
     is_shared = each_postgres.major >= 18
-    for role in (access.admin, access.rw):
-        assert len(permitted(each_postgres, access, role, *reads, *writes)) == (4 if is_shared else 2)
-    assert permitted(each_postgres, access, access.ro, *reads, *writes) == (reads if is_shared else set())
+    assert len(permitted(each_postgres, access, access.admin, *reads, *writes)) == 2
+    assert len(permitted(each_postgres, access, access.rw, *reads, *writes)) == (4 if is_shared else 2)
+    assert permitted(each_postgres, access, access.ro, *reads, *writes) == (
+        {"SELECT lo_get(1)"} if is_shared else set()
+    )
 
     demoted = replace(access, rw=f"{access.rw}_new", ro=access.rw)
     each_postgres.execute(f"CREATE ROLE {demoted.rw} LOGIN")
@@ -374,8 +376,18 @@ def test_earlier_database_shares_its_large_objects_only_on_request(postgres: Pos
     request = f"ALTER DEFAULT PRIVILEGES GRANT SELECT ON LARGE OBJECTS TO {access.rw}"
     postgres.execute(request, database=access.database, role=access.admin)
     reconcile(postgres, access)
-    postgres.execute("SELECT lo_create(1)", database=access.database, role=access.rw)
+    postgres.execute("SELECT lo_create(1)", database=access.database, role=access.admin)
     assert is_permitted(postgres, access, access.ro, "SELECT lo_get(1)")
+
+
+def test_default_privileges_of_the_read_write_role_are_kept(postgres: PostgresServer) -> None:
+    access = create_database(postgres)
+    reconcile(postgres, access)
+    earlier = (
+        f"ALTER DEFAULT PRIVILEGES FOR ROLE {access.rw} GRANT SELECT ON LARGE OBJECTS TO {access.admin}, {access.ro}"
+    )
+    postgres.execute(earlier, database=access.database)
+    assert reconcile(postgres, access) == []
 
 
 def test_revoked_privileges_stay_revoked_when_a_default_is_restored(each_postgres: PostgresServer) -> None:

@@ -3,10 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import secrets
-from collections.abc import AsyncIterator, Iterator
-from dataclasses import dataclass
-from typing import Any, get_args
 
 import psycopg
 import pytest
@@ -15,126 +11,29 @@ from freehold.api.annotations import ROTATE_ANNOTATION
 from freehold.claims.model import CLAIM
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES
 from freehold.postgres.api.common import DATABASES
-from freehold.postgres.api.roles import RoleOption
 from freehold.postgres.sql.catalog import BLOCKING_SESSIONS, METRICS_ROLE
 from freehold_controllers.postgres.schedule import RETRY_INTERVAL
-from tests.harness.fakes.cnpg.real_server import RealPrimary, run_primary
+from tests.harness.fakes.cnpg.real_server import RealPrimary
 from tests.harness.fakes.cnpg.world import CLUSTER, NAMESPACE, PostgresWorld
 from tests.harness.polling import until
-from tests.harness.processes.postgres import NEWEST, OLDEST, SUCCESS
+from tests.harness.processes.postgres import SUCCESS
+from tests.integration.postgres.tenants import (
+    DENIED,
+    RETRY_SECONDS,
+    Tenant,
+    can_connect,
+    is_terminated,
+    major,
+    neighbor,
+    notice_reasons,
+    primary,
+    source,
+    tenant,
+    world,
+)
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
-DENIED = "42501"
-RETRY_SECONDS = 15
-"""Enough for one retry. A change of memberships alone is not reported in the status of the Cluster."""
-
-
-@pytest.fixture(
-    scope="module", params=[pytest.param(OLDEST, marks=pytest.mark.exhaustive), NEWEST], ids="postgres{}".format
-)
-def major(request: pytest.FixtureRequest) -> int:
-    """The oldest and the newest supported major version. These tests are too costly to run both in the merge gate."""
-    return int(request.param)
-
-
-@pytest.fixture(scope="module")
-def primary(major: int) -> Iterator[RealPrimary]:
-    with run_primary(major) as started:
-        yield started
-
-
-@pytest.fixture
-async def world(primary: RealPrimary) -> AsyncIterator[PostgresWorld]:
-    async with primary.reuse_maintenance_session():
-        yield await primary.start_world(allowedNamespaces=["*"], allowedRoleOptions=[*get_args(RoleOption)])
-
-
-@dataclass
-class Tenant:
-    """A PostgresDatabase with one database. By default it is alone in a namespace with the name of the database."""
-
-    primary: RealPrimary
-    app: Application
-    name: str
-
-    @classmethod
-    def of(cls, primary: RealPrimary, world: PostgresWorld, namespace: str | None = None) -> Tenant:
-        name = f"t{secrets.token_hex(4)}"
-        return cls(
-            primary, Application(world, name, namespace) if namespace else Application(world, namespace=name), name
-        )
-
-    async def provision(self, **fields: Any) -> Tenant:
-        await self.app.provision(self.name, **fields)
-        return self
-
-    async def start_copy(self, template: str, **fields: Any) -> None:
-        """Declare a copy, and stop when CloudNativePG has created it and before the controller sees it."""
-        self.app.declare(self.name, template=template, **fields)
-        await self.app.world.run(1)
-        self.app.world.cnpg.tick()
-        assert self.name in self.primary.databases()
-
-    async def delete(self) -> None:
-        self.app.delete()
-        await self.app.world.run(RETRY_SECONDS)
-        assert self.app.resource is None, self.app.condition()
-
-    async def resync(self) -> None:
-        self.app.world.start()
-        await self.app.world.run(SETTLE_SECONDS)
-
-    def run(self, *statements: str, role: str = "admin") -> list[tuple[Any, ...]]:
-        return self.primary.run(*statements, role=f"{self.name}_{role}", database=self.name)
-
-    def log_in(self, role: str = "rw") -> psycopg.Connection:
-        secret = self.app.secret(role, self.name)
-        return self.primary.connect(secret["username"], self.name, secret["password"])
-
-    def databases(self, role: str = "admin") -> list[str]:
-        """Return the databases in which the role can open a session."""
-        return [each for each in self.primary.databases() if can_connect(self.primary, f"{self.name}_{role}", each)]
-
-
-@pytest.fixture
-async def tenant(primary: RealPrimary, world: PostgresWorld) -> Tenant:
-    return await Tenant.of(primary, world).provision(schemas=["audit"], readOnlyRole=True)
-
-
-@pytest.fixture
-async def source(primary: RealPrimary, world: PostgresWorld) -> Tenant:
-    """A database of the cluster's owner, which tenants may copy once it is a template."""
-    return await Tenant.of(primary, world, NAMESPACE).provision(schemas=["audit"], readOnlyRole=True)
-
-
-@pytest.fixture
-def neighbor(primary: RealPrimary, world: PostgresWorld) -> Tenant:
-    return Tenant.of(primary, world)
-
-
-def can_connect(primary: RealPrimary, role: str, database: str) -> bool:
-    try:
-        primary.connect(role, database).close()
-    except psycopg.OperationalError:
-        return False
-    return True
-
-
-def is_terminated(session: psycopg.Connection) -> bool:
-    try:
-        session.execute("SELECT 1")
-    except psycopg.OperationalError:
-        return True
-    return False
-
-
-def notice_reasons(app: Application) -> list[str]:
-    """Return the reasons in `status.notices`, and assert that the condition agrees."""
-    assert app.resource is not None
-    reasons = [notice["reason"] for notice in app.resource.status.get("notices", ())]
-    conditions = app.resource.status["conditions"]
-    assert [condition["reason"] for condition in conditions if condition["type"] == "Notice"] == reasons[:1]
-    return reasons
+__all__ = ["major", "neighbor", "primary", "source", "tenant", "world"]
 
 
 async def test_tenant_reaches_neither_superuser_nor_neighbor(tenant: Tenant, neighbor: Tenant) -> None:
@@ -362,7 +261,6 @@ async def test_settings_that_cloudnativepg_applies_once_are_restored(tenant: Ten
     for drift in (
         f"ALTER DATABASE {name} CONNECTION LIMIT -1",
         f"ALTER DATABASE {name} IS_TEMPLATE true",
-        f"ALTER DATABASE {name} ALLOW_CONNECTIONS false",
         f"ALTER SCHEMA audit OWNER TO {name}_rw",
     ):
         tenant.primary.run(drift, database=name if "SCHEMA" in drift else "postgres")
@@ -384,13 +282,6 @@ async def test_database_is_opened_if_its_request_is_deleted_before_that(neighbor
     assert neighbor.primary.server.attempt("SELECT", database=neighbor.name, role=f"{neighbor.name}_rw") == {
         "SELECT": SUCCESS
     }
-
-
-async def test_password_that_a_role_changes_is_restored(tenant: Tenant) -> None:
-    tenant.run("ALTER ROLE CURRENT_USER PASSWORD 'mine'", role="rw")
-    await tenant.resync()
-    assert tenant.app.ready
-    tenant.log_in().close()
 
 
 async def test_grant_that_meets_a_migration_is_repeated(tenant: Tenant) -> None:
@@ -566,7 +457,7 @@ async def test_open_transaction_in_a_tenants_database_blocks_cloudnativepg_only_
         superuser.execute("SET application_name = 'cnpg-instance-manager'")
         blocker.execute("BEGIN; CREATE SCHEMA contested")
         superuser.pgconn.send_query(b"CREATE SCHEMA contested")
-        blocking = f"SELECT count(*) FROM {BLOCKING_SESSIONS.text}"  # noqa: S608 - a constant
+        blocking = f"SELECT count(*) FROM {BLOCKING_SESSIONS.text}"
         await until(lambda: primary.run(blocking) == [(1,)], "the wait to exceed the limit")
         await tenant.resync()
         assert is_terminated(blocker)

@@ -13,6 +13,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from freehold.api.common import NOT_FOUND, UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN, UNDECLARED_ROLES_COLUMN
+from freehold.api.notices import UNDECLARED_ACCESS
 from freehold.api.reasons import Reason
 from freehold.kube.objects import Key, Object
 from freehold.telemetry.metrics import RESOURCE_NAMESPACE, CallbackGauge
@@ -110,6 +111,11 @@ _SUMS = (
         "freehold_resources_with_undeclared_settings",
         "Resources with an unset field that gives more access or protects less than its default, by kind.",
         lambda status: UNDECLARED_SETTINGS in status.conditions,
+    ),
+    _sum_by_kind(
+        "freehold_resources_with_undeclared_logins",
+        "PostgresDatabases in which a login can do more than is declared or accepted.",
+        lambda status: any(notice["reason"] == UNDECLARED_ACCESS for notice in status.raw.get("notices") or ()),
     ),
     _sum_by_kind(
         "freehold_resources_with_undeclared_owner",

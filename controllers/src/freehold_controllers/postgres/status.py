@@ -72,11 +72,13 @@ class PostgresStatusWriter(StatusWriter[S]):
         """Set a condition to False although nothing has failed. It does not affect Ready, and records no Event."""
         self._informational[type_] = ConditionUpdate("False", reason, message)
 
-    def set_notices(self, notices: Sequence[Notice]) -> None:
+    def set_notices(self, notices: Sequence[Notice], offered_tokens: tuple[str, ...] = ()) -> None:
         """Replace the notices and their condition. No Event is recorded, because short-lived roles come and go."""
         self.update(notices=list(notices) or None)
         if notices:
-            self._informational[NOTICE] = ConditionUpdate("True", notices[0].reason, format_notices(notices))
+            message = format_notices(notices)
+            condition = ConditionUpdate("True", notices[0].reason, message, offered_tokens=offered_tokens)
+            self._informational[NOTICE] = condition
 
     def update(self, **fields: object) -> None:
         """Set status fields."""

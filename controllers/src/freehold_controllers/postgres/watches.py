@@ -47,7 +47,7 @@ LABEL_SELECTORS: Mapping[ResourceType, str] = dict.fromkeys(
 )
 """Label selectors for types with many unrelated objects. User-provided Secrets are watched by name."""
 
-_METRIC_FIELDS = ("conditions", "backupStatus", "pausedSince", "waitingFor")
+_METRIC_FIELDS = ("conditions", "backupStatus", "lockouts", "notices", "pausedSince", "waitingFor")
 """The status fields from which metrics are computed."""
 
 

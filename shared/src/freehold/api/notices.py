@@ -29,6 +29,9 @@ NOTICE_REASONS = (
 )
 """The reasons of notices, in the order of the status. Those that can mean more access than intended come first."""
 
+UNDECLARED_ACCESS = "UndeclaredAccess"
+"""Reason of the notice of a PostgresDatabase that fires an alert: a login can do more than is declared."""
+
 _MAX_MESSAGE_BYTES = 32_000 // len(NOTICE_REASONS)
 """Size limit of one message, so that all notices fit in the 32 KiB of a condition's message."""
 

@@ -46,7 +46,7 @@ class Stored(Model):
             except ValidationError as error:
                 if remaining is stored:
                     remaining = deepcopy(dict(stored))
-                _remove(remaining, error.errors()[0]["loc"])
+                remove_value(remaining, error.errors()[0]["loc"])
 
     def with_unknown_fields_of(self, earlier: Self | None) -> Self:
         """Return this record with the unknown fields of the record that it replaces, also those of its parts."""
@@ -67,13 +67,13 @@ class Stored(Model):
         return schema
 
 
-def _remove(parent: Any, location: tuple[int | str, ...]) -> None:
+def remove_value(parent: Any, location: tuple[int | str, ...]) -> None:
     """Remove the innermost value that exists on the path of a validation error. The first step must exist."""
     step, *rest = location
     value = parent[step]
     has_key = bool(rest) and isinstance(value, dict) and rest[0] in value
     has_index = bool(rest) and isinstance(value, list) and rest[0] in range(len(value))
     if has_key or has_index:
-        _remove(value, tuple(rest))
+        remove_value(value, tuple(rest))
     else:
         del parent[step]

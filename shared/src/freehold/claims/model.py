@@ -860,6 +860,23 @@ class CreateFailure(Stored):
     """Error that the provisioner reported."""
 
 
+class PostgresLockout(Stored):
+    """Access to a database or role that was taken away with SQL, and that Freehold does not restore."""
+
+    change: str
+    """The change: NoLogin, ConnectionLimit, ValidUntil, Connect, Membership, PasswordRemoved, PasswordChanged, Dropped
+    or AllowConnections.
+    """
+    target: str | None = None
+    """The database of a revoked CONNECT, or the role of a revoked membership."""
+    time: datetime
+    """Time at which the change was found, on the API server's clock."""
+    id: str
+    """Random value by which a token names this lock-out, and no later one."""
+    password_hash: str | None = None
+    """Short, salted hash of the password that must not return."""
+
+
 class PostgresRecord(OwningRecord):
     """Record of a CloudNativePG Cluster, or of a database or role in it."""
 
@@ -875,6 +892,8 @@ class PostgresRecord(OwningRecord):
     """True if Freehold has decided to drop the object, and may have done so."""
     retention: Retention | None = None
     """Retention settings for a database, used once its holder no longer lists it."""
+    lockouts: tuple[PostgresLockout, ...] | None = None
+    """The lock-outs that are kept. They outlast the proof, so that a restore does not end them."""
 
     @property
     def in_flight(self) -> bool:
@@ -887,8 +906,9 @@ class PostgresRecord(OwningRecord):
         return bool(self.dropping)
 
     def for_next_holder(self) -> Self | None:
-        """Keep only the retention settings. They have the UID of their resource, and apply to no other."""
-        return type(self)(retention=self.retention) if self.retention else None
+        """Keep the lock-outs, and the retention settings. Those have the UID of their resource, and fit no other."""
+        kept = type(self)(retention=self.retention, lockouts=self.lockouts)
+        return kept if self.retention or self.lockouts else None
 
     def for_released_claim(self) -> Self:
         """Clear the decision to drop the object, because it is kept."""

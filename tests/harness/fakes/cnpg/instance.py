@@ -169,6 +169,7 @@ class Instance:
             return f"the password secret of role {name} is missing, or has another username"
         role = self.roles[name] = self.roles.get(name) or Role(self.next_oid())
         role.login, role.password = item.get("login", False), secret.get("password", role.password)
+        role.password = None if item.get("disablePassword") else role.password
         role.attributes = _attributes(item)
         return None
 
@@ -225,7 +226,8 @@ def _attributes(item: Mapping[str, Any]) -> RoleAttributes:
 def _secret_versions(api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]]) -> dict[str, str]:
     names = {each["name"]: each.get("passwordSecret", {}).get("name", "") for each in roles}
     secrets = {role: api.find(SECRETS, name, cluster.namespace) for role, name in names.items()}
-    return {role: each.resource_version for role, each in secrets.items() if each}
+    disabled = {each["name"]: "" for each in roles if each.get("disablePassword")}
+    return {role: each.resource_version for role, each in secrets.items() if each} | disabled
 
 
 def finalizer_removal_patch(database: Object) -> dict[str, Any]:

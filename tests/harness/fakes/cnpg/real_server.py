@@ -37,6 +37,8 @@ _DATABASE_OPTIONS = {
     "isTemplate": "IS_TEMPLATE",
 }
 _ROLE_FLAGS = {"login": "LOGIN", "createdb": "CREATEDB", "replication": "REPLICATION", "superuser": "SUPERUSER"}
+_ROLE_FLAGS |= {"createrole": "CREATEROLE", "bypassrls": "BYPASSRLS"}
+_MEMBERSHIPS = "SELECT pg_get_userbyid(roleid), pg_get_userbyid(member) FROM pg_auth_members"
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,12 +138,30 @@ class _InstanceManager(Instance):
     def __init__(self, primary: RealPrimary) -> None:
         super().__init__()
         self._primary = primary
+        self._items: dict[str, Mapping[str, Any]] = {}
+        self._memberships: list[tuple[Any, ...]] = []
 
     def _reconcile_roles(
         self, api: FakeApiServer, cluster: Object, roles: list[Mapping[str, Any]], versions: Mapping[str, str]
     ) -> None:
-        errors = {each["name"]: self._reconcile_role(api, cluster.namespace, each) for each in roles}
+        applied = cluster.status.get("managedRolesStatus", {}).get("passwordStatus", {})
         changes = dict(self._primary.run("SELECT rolname, xmin::text::bigint FROM pg_authid"))
+        self._memberships = self._primary.run(_MEMBERSHIPS)
+        errors = {}
+        for item in roles:
+            name = item["name"]
+            state = {"resourceVersion": versions.get(name), "transactionID": changes.get(name)}
+            is_current = applied.get(name) == state and self._items.get(name) == item
+            errors[name] = self._reconcile_listed(api, cluster.namespace, item, is_current=is_current)
+            self._items[name] = item
+        changes = dict(self._primary.run("SELECT rolname, xmin::text::bigint FROM pg_authid"))
+        held = self._primary.run(_MEMBERSHIPS)
+        # A membership from another grantor is not revoked, and the role stays pending.
+        pending = {
+            item["name"]
+            for item in roles
+            if sorted(parent for parent, member in held if member == item["name"]) != sorted(item.get("inRoles", ()))
+        }
         earlier = cluster.status.get("managedRolesStatus", {}).get("cannotReconcile", {})
         status = {
             "passwordStatus": {
@@ -150,26 +170,28 @@ class _InstanceManager(Instance):
                 if not errors[role]
             },
             "byStatus": {
-                "reconciled": [name for name, error in errors.items() if not error],
-                "pending-reconciliation": [name for name, error in errors.items() if error],
+                "reconciled": [name for name, error in errors.items() if not error and name not in pending],
+                "pending-reconciliation": [name for name, error in errors.items() if error or name in pending],
             },
             "cannotReconcile": dict.fromkeys(earlier) | {name: [error] for name, error in errors.items() if error},
         }
         api.edit(CNPG_CLUSTERS, cluster, {"status": {"managedRolesStatus": status}})
 
-    def _reconcile_role(self, api: FakeApiServer, namespace: str, item: Mapping[str, Any]) -> str | None:
+    def _reconcile_listed(
+        self, api: FakeApiServer, namespace: str, item: Mapping[str, Any], *, is_current: bool
+    ) -> str | None:
         role = identifier(item["name"])
         if item["ensure"] == "absent":
             return self._attempt(f"DROP ROLE IF EXISTS {role}")
         [(exists,)] = self._primary.run(f"SELECT to_regrole({literal(role.text)})")
         flags = " ".join(flag if item.get(field) else f"NO{flag}" for field, flag in _ROLE_FLAGS.items())
-        password = literal(credentials(api, namespace, item["passwordSecret"])["password"])
-        options = f"{flags} CONNECTION LIMIT {item['connectionLimit']} PASSWORD {password}"
-        memberships = self._primary.run("SELECT pg_get_userbyid(roleid), pg_get_userbyid(member) FROM pg_auth_members")
-        held = {parent for parent, member in memberships if member == item["name"]}
+        secret = credentials(api, namespace, item.get("passwordSecret"))
+        password = "NULL" if item.get("disablePassword") else literal(secret["password"])
+        options = f"{flags} CONNECTION LIMIT {item['connectionLimit']} PASSWORD {password} VALID UNTIL 'infinity'"
+        held = {parent for parent, member in self._memberships if member == item["name"]}
         declared = set(item.get("inRoles", ()))
         return self._attempt(
-            f"{'ALTER' if exists else 'CREATE'} ROLE {role} {options}",
+            *([] if is_current else [f"{'ALTER' if exists else 'CREATE'} ROLE {role} {options}"]),
             *(f"GRANT {identifier(each)} TO {role}" for each in declared - held),
             *(f"REVOKE {identifier(each)} FROM {role}" for each in held - declared),
         )

@@ -13,11 +13,13 @@ from typing import Any
 
 from freehold.base.sql import Sql
 from freehold.postgres.api.children import CNPG_CLUSTERS, POOLERS
-from freehold.postgres.sql import adoption, catalog, copies, privileges, statements
+from freehold.postgres.sql import adoption, catalog, copies, owned_objects, privileges, statements
 from freehold_controllers.postgres.sql_client import SqlError, SuperuserLogin
 from tests.harness.fakes.cnpg.api_server import FakeApiServer
 from tests.harness.fakes.cnpg.instance import METRICS_CONNECT, PUBLIC_CONNECT, Database, Instance, Role
 from tests.harness.fakes.cnpg.operator import FakeOperator
+
+CONNECT = ("DATABASE", "CONNECT")
 
 _GRANT = re.compile(
     r"(?:ALTER DEFAULT PRIVILEGES FOR ROLE (\w+) )?"
@@ -46,11 +48,17 @@ class FakeSqlClient:
         if query == catalog.OBJECTS_QUERY:
             databases = instance.databases.items()
             return [
-                (*catalog.SERVER, instance.system_identifier),
+                (*catalog.SERVER, *astuple(catalog.CatalogObject(instance.system_identifier, major_version=18))),
                 *(("DATABASE", name, *astuple(_catalog_object(each))) for name, each in databases),
                 *(("ROLE", name, *astuple(_catalog_role(each, name, instance))) for name, each in roles),
             ]
         schemas = list(dict.fromkeys(re.findall(r"\bE'(\w*)'", query.text)))
+        if "WITH logins AS" in query.text or query == owned_objects.build_definer_objects_query(schemas):
+            return []
+        if query == owned_objects.build_dependencies_query(schemas):
+            return [(name, True) for role in schemas for name in instance.dependents(role)]
+        if query.text.startswith("SELECT rolpassword"):
+            return [(instance.roles[schemas[0]].password,)]
         if query == adoption.build_roles_query(schemas[0]):
             target = instance.databases.get(schemas[0])
             return [(name, *astuple(_role_facts(role, name, target))) for name, role in roles]
@@ -109,6 +117,7 @@ def _catalog_object(database: Database) -> catalog.CatalogObject:
         default_privileges=database.grants == {PUBLIC_CONNECT}
         or (database.grants, database.owner) == ({METRICS_CONNECT}, "postgres"),
         tablespace=database.tablespace,
+        connect_grantees=sorted({database.owner, *(grant[3] for grant in database.grants if grant[::4] == CONNECT)}),
     )
 
 
@@ -123,6 +132,7 @@ def _catalog_role(role: Role, name: str, instance: Instance) -> catalog.CatalogO
         replication=role.attributes.replication,
         in_roles=sorted(role.attributes.in_roles),
         has_stale_sessions=not role.login and any(name in each.sessions for each in instance.databases.values()),
+        has_password=role.password is not None,
         has_maintenance_access=("DATABASE", "", "", name, "CONNECT") in instance.databases["postgres"].grants,
     )
 
@@ -173,6 +183,8 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
             altered.login = attribute == "LOGIN"
             altered.transaction_id = 1 + max(each.transaction_id for each in instance.roles.values())
             altered.password = None if options == ["PASSWORD", "NULL"] else altered.password
+        case ["ALTER", "ROLE", role, "WITH", "PASSWORD", "NULL"]:
+            instance.roles[role].password = None
         case ["ALTER", "ROLE", role, "IN", "DATABASE", name, *change]:
             _change_parameter(instance.databases[name], role, *change)
         case ["SELECT", *_]:
@@ -200,6 +212,9 @@ def _change_parameter(database: Database, role: str, *change: str) -> None:
 def _terminate_sessions(instance: Instance, database: Database, statement: str) -> None:
     if statement == privileges.TERMINATE_UNAUTHORIZED_SESSIONS.text:
         database.sessions = set(filter(database.grants_connect, database.sessions))
+    elif pairs := re.findall(r"'(\d+)/(\d+)'", statement):
+        for each in instance.databases.values():
+            each.sessions -= {name for name, role in instance.roles.items() if (str(role.oid), str(each.oid)) in pairs}
     elif statement not in (statements.TERMINATE_BLOCKERS.text, statements.TERMINATE_NOLOGIN_SESSIONS.text):
         roles = re.findall(r"E'(\w+)'", statement)
         assert statement == statements.terminate_sessions_statement(roles).text

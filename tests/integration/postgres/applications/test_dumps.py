@@ -78,11 +78,21 @@ async def test_dump_has_the_data_and_sequences_of_all_schemas(site: Site, secret
     owner = site.pod(OWNER)
     writer = site.pod(READ_WRITE)
     owner.sql(CONTENTS)
-    writer.sql("SELECT lo_from_bytea(7, 'photo')")
+    owner.sql("SELECT lo_from_bytea(7, 'photo')")
     assert site.pod(secret).run(PG_DUMP.block("sh")) == ""
     owner.sql("DROP SCHEMA billing CASCADE; DROP TABLE items")
-    writer.sql("SELECT lo_unlink(7)")
+    owner.sql("SELECT lo_unlink(7)")
     owner.run(RESTORE.blocks("sh")[1])
     assert writer.sql("SELECT encode(lo_get(7), 'escape')") == "photo"
     assert writer.sql("TABLE billing.sold") == "teapot"
     assert writer.sql("INSERT INTO billing.invoices (item) VALUES (1) RETURNING id") == "2"
+
+
+async def test_owner_restores_its_own_dump_with_the_privileges(site: Site) -> None:
+    await site.declare()
+    owner = site.pod(OWNER)
+    owner.sql("CREATE TABLE users (id int, hash text); INSERT INTO users VALUES (1, 'x')")
+    owner.run(PG_DUMP.block("sh"))
+    owner.sql("DROP TABLE users")
+    owner.run('pg_restore --single-transaction --dbname="$DATABASE_URL" kvstore.dump')
+    assert site.pod(READ_WRITE).sql("SELECT hash FROM users") == "x"

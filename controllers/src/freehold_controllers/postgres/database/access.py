@@ -8,20 +8,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 
+from freehold.api.notices import UNDECLARED_ACCESS
 from freehold.audit.write_tag import WriteCause, WriteTag
 from freehold.base.sql import Sql, identifier
 from freehold.postgres.api.cluster import cluster_identity
-from freehold.postgres.api.common import SUPERUSER
+from freehold.postgres.api.common import SUPERUSER, list_first
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
 from freehold.postgres.sql.catalog import (
-    PUBLIC,
     REPLICA_ROLE,
     Catalog,
     PrivilegeRow,
     build_privileges_query,
     postgres_record,
 )
+from freehold.postgres.sql.logins import DeclaredLogins
 from freehold.postgres.sql.object_grants import summarize_statements
 from freehold.postgres.sql.privileges import (
     MAINTENANCE_DATABASE,
@@ -29,10 +31,10 @@ from freehold.postgres.sql.privileges import (
     TERMINATE_UNAUTHORIZED_SESSIONS,
     DatabaseAccess,
     SystemDatabaseAccess,
+    access_of_others,
     grant_connect_statement,
     public_can_connect,
     revoke_connect_statement,
-    undeclared_access,
 )
 from freehold.postgres.sql.statements import TERMINATE_BLOCKING_SESSIONS
 from freehold_controllers.common.errors import ReconcileError
@@ -42,7 +44,8 @@ from freehold_controllers.postgres.database.context import DatabaseContext
 from freehold_controllers.postgres.database.roles import former_standard_roles, requested_attributes
 from freehold_controllers.postgres.database.sessions import record_for_standbys
 
-_MAX_LISTED = 5
+_MAX_LISTED_LOGINS = 15
+"""Limit for one database, so that the notices of ten fit in the message of a condition."""
 
 
 async def restrict_system_databases(cluster: ClusterContext) -> None:
@@ -133,11 +136,17 @@ def declared_access(database: DatabaseContext, entry: DatabaseDefinition) -> Dat
     proof = database.claims.record(database.key).proof
     undeclared = database.roles.keys() - entry.role_fields.values()
     former_roles = [*filter(database.owns_role, undeclared), *former_standard_roles(database, entry)]
-    return DatabaseAccess.from_entry(
+    access = DatabaseAccess.from_entry(
         entry,
         former_roles=former_roles,
         replaced_roles=[role for role in former_roles if not database.roles[role].additional],
         adopted=proof is None or proof.origin == "adopted",
+    )
+    limits = {role: database.parent.role_limits(role) for role in entry.role_fields.values()}
+    return replace(
+        access,
+        locked_out=frozenset(role for role, limit in limits.items() if entry.name in limit.databases),
+        dropped=frozenset(role for role, limit in limits.items() if limit.dropped and not database.owns_role(role)),
     )
 
 
@@ -188,31 +197,42 @@ async def check_other_access(database: DatabaseContext, access: DatabaseAccess, 
         catalog, _ = await correct_privileges(server, access, tag)
         if catalog.connect_grantees().isdisjoint(connecting):
             database.record_event("PrivilegesRepaired", summarize_statements(statements), type_="Warning")
-    unsafe = list(access.unsafe_access(catalog))
-    undeclared = []
-    for role, description in undeclared_access(catalog, server.observed, database.roles):
-        if role == PUBLIC or role in neighbors:
-            unsafe.append(description)
-        else:
-            undeclared.append(description)
-    database.notices = dict(_notices(database, access, catalog, undeclared))
+    unsafe = [*access.unsafe_access(catalog), *access_of_others(catalog, server.observed, database.roles, neighbors)]
+    database.notices = await _login_notices(database, access) | dict(_notices(database, access, catalog))
     if unsafe:
         remedy = "revoke this access as the role that granted it"
-        raise ReconcileError("AccessNotRevoked", _list_first(unsafe), remedy=remedy)
+        raise ReconcileError("AccessNotRevoked", list_first(unsafe), remedy=remedy)
     if access.ro and (table := catalog.owned_table(access.ro)):
         remedy = _replacement_remedy("roRoleName", access.admin)
         raise ReconcileError("AccessNotRevoked", f"{access.ro} can change {table} as its owner", remedy=remedy)
 
 
-def _notices(
-    database: DatabaseContext, access: DatabaseAccess, catalog: Catalog, undeclared: list[str]
-) -> Iterator[tuple[str, str]]:
-    """Yield the reason and the message of each notice. `undeclared` describes the access of unmanaged roles."""
-    if undeclared:
-        yield "UndeclaredAccess", f"{_list_first(undeclared)}; revoke this access if it is not intended"
+async def _login_notices(database: DatabaseContext, access: DatabaseAccess) -> dict[str, str]:
+    """Return the notices about the logins that can do more in the database than is declared, by reason."""
+    server = database.cluster.server()
+    owners = server.status.current.role_owners
+    declared = DeclaredLogins(
+        roles=database.roles.keys(),
+        levels=[role for role in (access.rw, access.ro) if role],
+        people=[role for role, owner in owners.items() if owner.kind],
+        replicating=[role for role in owners if server.cnpg.listed_attributes(role).replication],
+        accepted=server.spec.accepted_roles or (),
+    )
+    rows = await server.primary.query(declared.build_query(), access.database)
+    notices = {}
+    if undeclared := [f"{login} {description}" for login, description, is_accepted in rows if not is_accepted]:
+        remedy = "revoke this access, or have the cluster's owner list the role in spec.acceptedRoles"
+        notices[UNDECLARED_ACCESS] = f"{list_first(undeclared, _MAX_LISTED_LOGINS)}; {remedy}"
+    if accepted := [f"{login} {description}" for login, description, is_accepted in rows if is_accepted]:
+        notices["AcceptedAccess"] = list_first(accepted, _MAX_LISTED_LOGINS)
+    return notices
+
+
+def _notices(database: DatabaseContext, access: DatabaseAccess, catalog: Catalog) -> Iterator[tuple[str, str]]:
+    """Yield the reason and the message of each notice about schemas and tables."""
     if schemas := access.ungranted_schemas(catalog):
         message = (
-            f"{access.rw} cannot use schema {_list_first(schemas)}, because existing objects are granted only at the "
+            f"{access.rw} cannot use schema {list_first(schemas)}, because existing objects are granted only at the "
             f"adoption; grant them as {access.admin}, or remove the name from schemas"
         )
         yield "SchemaNotGranted", message
@@ -221,7 +241,7 @@ def _notices(
     ]
     if owners:
         message = (
-            f"{access.admin} cannot alter the tables or views of {_list_first(owners)}, and new ones are not granted "
+            f"{access.admin} cannot alter the tables or views of {list_first(owners)}, and new ones are not granted "
             f"to the database's roles; if migrations need them, ask a superuser to make {identifier(access.admin)} "
             "their owner"
         )
@@ -240,8 +260,3 @@ def _replacement_remedy(field: str, admin: str) -> str:
     REASSIGN OWNED alone would also take the role's privileges on these tables, and lock out its clients.
     """
     return f"set {field} to a new name, which drops the role and gives its objects to {admin}"
-
-
-def _list_first(items: list[str]) -> str:
-    listed = ", ".join(sorted(items)[:_MAX_LISTED])
-    return f"{listed} and others" if len(items) > _MAX_LISTED else listed

@@ -1,4 +1,4 @@
-"""Lifecycle of the claims that a PostgresDatabase holds on its databases and roles."""
+"""Lifecycle of the claims that a PostgresDatabase or PostgresRole holds on its databases and roles."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ from collections.abc import Collection, Iterable
 from datetime import timedelta
 from typing import Literal
 
+from freehold.api.resource import ResourceType
 from freehold.base.identity import Identity, Name
 from freehold.catalog.resolve import account_from_object
 from freehold.claims.acquire import belongs_to
 from freehold.claims.model import Claim, CreateFailure, Holder, PostgresRecord
 from freehold.claims.rules import check_released_limit
 from freehold.kube.objects import Object
-from freehold.postgres.api.common import DATABASES
 from freehold.postgres.api.database import DATABASE_CLASS
 from freehold.postgres.sql.catalog import (
     CatalogObject,
@@ -39,10 +39,10 @@ _MAX_FAILURE_LENGTH = 1000
 
 
 class DatabaseClaims:
-    """The claims of one PostgresDatabase. `held` has those on the current cluster. Writes may raise `Conflict`."""
+    """The claims of one resource. `held` has those on the current cluster. Writes may raise `Conflict`."""
 
-    def __init__(self, cluster: ClusterContext, resource: Object) -> None:
-        self.holder = Holder.of(DATABASES, resource)
+    def __init__(self, cluster: ClusterContext, path: ResourceType, resource: Object) -> None:
+        self.holder = Holder.of(path, resource)
         self._resource = resource
         self.held: dict[CatalogKey, ClaimHandle] = {}
         self._cluster = cluster
@@ -214,7 +214,8 @@ class DatabaseClaims:
                 and classify_ownership(claim.spec, server.observed.get(key), server.uid, requested=False)
                 is OwnershipState.OWNED
             ):
-                await self.held[key].update_record(PostgresRecord, proof=claim.spec.proof)
+                lockouts = postgres_record(claim.spec).lockouts
+                await self.held[key].update_record(PostgresRecord, proof=claim.spec.proof, lockouts=lockouts)
                 await self._deps.store.delete(claim)
 
 

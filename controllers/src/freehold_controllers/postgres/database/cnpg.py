@@ -96,12 +96,25 @@ class CnpgCluster:
 
     def listed_secret(self, role: str) -> str | None:
         """Return the name of a role's password Secret, "" if it has none, or None if the role is not listed."""
-        item = next((each for each in self._roles if each.get("name") == role), None)
+        item = self._item(role)
         return None if item is None else str((item.get("passwordSecret") or {}).get("name", ""))
 
     def listed_attributes(self, role: str) -> RoleAttributes:
         """Return a role's attributes in the list, which are the defaults if the role is not listed."""
-        return item_attributes(next((each for each in self._roles if each.get("name") == role), {}))
+        return item_attributes(self._item(role) or {})
+
+    def is_present(self, role: str) -> bool:
+        """Return True if the role is listed, and not to be dropped."""
+        item = self._item(role)
+        return item is not None and item.get("ensure") != ABSENT
+
+    def password_version(self, role: str) -> str | None:
+        """Return the resourceVersion of the Secret that CloudNativePG last applied, or None if it reads none."""
+        version = ((self._reported.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
+        return version if version and self.listed_secret(role) else None
+
+    def _item(self, role: str) -> Mapping[str, Any] | None:
+        return next((item for item in self._roles if item.get("name") == role), None)
 
     def is_role_applied(self, role: str, secret: Object) -> bool:
         """Return True if CloudNativePG has reconciled the role with the current version of its Secret."""
@@ -118,8 +131,7 @@ class CnpgCluster:
         return not failed.get(role) and self._is_password_applied(role, secret)
 
     def _is_password_applied(self, role: str, secret: Object) -> bool:
-        version = ((self._reported.get("passwordStatus") or {}).get(role) or {}).get("resourceVersion")
-        return self.listed_secret(role) == secret.name and version == secret.resource_version
+        return self.listed_secret(role) == secret.name and self.password_version(role) == secret.resource_version
 
     def is_login_disabled(self, role: str) -> bool:
         """Return True if the role is listed as present and without LOGIN."""
@@ -222,6 +234,11 @@ class CnpgDatabases:
     def requested_template(self, names: DatabaseNames, owner: ChildOwner) -> str | None:
         """Return the template of the owner's CloudNativePG Database, or None if there is none."""
         return self.live[names.cnpg_database].spec.get("template") if self.exists(names, owner) else None
+
+    def is_closed(self, database: str) -> bool:
+        """Return True if a Database asks for a connection limit of 0, or for no connections."""
+        specs = (live.spec for live in self.live.values() if live.spec["name"] == database)
+        return any(spec.get("connectionLimit") == 0 or spec.get("allowConnections") is False for spec in specs)
 
     def find_conflict(self, names: DatabaseNames, owner: ChildOwner) -> str | None:
         """Describe a foreign CloudNativePG Database that manages the same database, or return None."""

@@ -5,17 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from pydantic import ValidationError
 
-from freehold.admission.checks_postgres import stored_namespace_denial
 from freehold.api.resource import ResourceType
-from freehold.audit.write_tag import WriteCause, WriteTag
+from freehold.audit.write_tag import WriteTag
 from freehold.claims.model import PostgresRecord, Retention
 from freehold.kube.events import EventType
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import ChildOwner
-from freehold.postgres.api.cluster import RoleOwner
 from freehold.postgres.api.common import DATABASES, DatabaseNames
 from freehold.postgres.api.database import (
     DATABASE_CLASS,
@@ -25,13 +24,14 @@ from freehold.postgres.api.database import (
     PostgresDatabaseSpec,
     PostgresDatabaseStatus,
     RoleStatus,
+    readable_databases,
 )
-from freehold.postgres.sql.catalog import CatalogObject, OwnershipState
+from freehold.postgres.sql.catalog import CatalogObject
 from freehold.postgres.sql.statements import unlisted_retention
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.claims import CatalogKey, DatabaseClaims
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
-from freehold_controllers.postgres.status import PostgresStatusWriter
+from freehold_controllers.postgres.database.dependent import Dependent
 
 CLUSTER_READY, CLAIMED, SECRETS_READY, ROLES_READY = "ClusterReady", "Claimed", "SecretsReady", "RolesReady"
 DATABASES_READY, PRIVILEGES_READY, CONFIG_MAPS_READY, CLEANED_UP = (
@@ -43,44 +43,34 @@ DATABASES_READY, PRIVILEGES_READY, CONFIG_MAPS_READY, CLEANED_UP = (
 """Condition types, one for each step."""
 
 
-class DatabaseResource:
-    """Reconcile state of one PostgresDatabase.
+class DatabaseResource(Dependent[PostgresDatabaseStatus]):
+    """Reconcile state of one PostgresDatabase. `databases` has the declared databases and those being removed."""
 
-    Attributes:
-        role_owner: Identity of this resource in the cluster's `status.managedRolesStatus`.
-        databases: The declared databases and those being removed.
-        blocked: The error that stops work on this resource in this reconcile, if any.
-        excluded: True if the cluster does not allow its namespace and it holds no claim. It must then learn nothing
-            about the cluster, not even whether it exists.
-    """
-
-    def __init__(self, cluster_context: ClusterContext, resource: Object) -> None:
-        self.cluster = cluster_context
-        self.status = PostgresStatusWriter(cluster_context.deps, DATABASES, PostgresDatabaseStatus, resource)
-        self.claims = DatabaseClaims(cluster_context, resource)
-        self.role_owner = RoleOwner(namespace=resource.namespace, name=resource.name, uid=resource.uid)
+    def __init__(self, cluster: ClusterContext, resource: Object) -> None:
+        super().__init__(cluster, DATABASES, PostgresDatabaseStatus, resource)
         self.databases = [DatabaseContext(self, each) for each in self.status.before.databases or ()]
-        self.blocked: ReconcileError | None = None
-        self.excluded = False
-        self.namespace_uid: str | None = None
-
-    @property
-    def resource(self) -> Object:
-        """The PostgresDatabase as last read or written."""
-        return self.status.resource
 
     @property
     def finalized(self) -> bool:
         """True if the resource is being deleted and all its databases are dropped or retained."""
         return self.resource.deleting and all(each.removed for each in self.databases)
 
-    @property
-    def namespace_denied(self) -> bool:
-        """True if the cluster exists and does not allow the resource's namespace."""
-        cluster = self.cluster
-        return bool(
-            cluster.resource and stored_namespace_denial(cluster.resource, cluster.key, self.resource.namespace)
-        )
+    @cached_property
+    def disabled_roles(self) -> set[str]:
+        """The roles that the spec disables, and those that it disabled when it last declared them."""
+        entries = readable_databases(self.resource)
+        declared = {role for entry in entries for role in entry.role_fields.values()}
+        earlier = {role.name for database in self.databases for role in database.roles.values() if role.disabled}
+        return {role.name for entry in entries for role in entry.roles or () if role.disabled} | (earlier - declared)
+
+    def password_secret(self, role: str) -> str | None:
+        requests = (database.roles.get(role) for database in self.databases)
+        return next((request.secret_ref.name for request in requests if request and request.secret_ref), None)
+
+    def database_of(self, role: str) -> str | None:
+        """Return the database that requests a role. One that the role is leaving has no Secret for it."""
+        requests = {database.status.name: database.roles.get(role) for database in self.databases}
+        return next((name for name, request in requests.items() if request and request.secret_ref), None)
 
     @property
     def desired_roles(self) -> set[str]:
@@ -113,6 +103,7 @@ class DatabaseContext:
         passed: Condition types of the steps that succeeded.
         errors: The first error for each condition type, in order of occurrence.
         notices: The message of each notice, keyed by reason. None if this reconcile has not checked them.
+        other_notices: The same for the notices of the steps that follow that check.
         removed: True once the database and its roles are dropped or retained.
     """
 
@@ -123,6 +114,7 @@ class DatabaseContext:
     passed: set[str] = field(default_factory=set)
     errors: dict[str, ReconcileError] = field(default_factory=dict)
     notices: dict[str, str] | None = None
+    other_notices: dict[str, str] = field(default_factory=dict)
     removed: bool = False
 
     @property
@@ -161,16 +153,11 @@ class DatabaseContext:
     @property
     def owner(self) -> ChildOwner:
         """The PostgresDatabase as the owner of this database's child objects."""
-        resource = self.parent.resource
-        return ChildOwner(DATABASES, resource.namespace, resource.name, resource.uid, self.parent.namespace_uid)
+        return self.parent.owner
 
     @property
     def write_tag(self) -> WriteTag:
-        """The tag for its writes. Once a generation has converged, they revert drift."""
-        resource = self.parent.resource
-        if self.parent.status.before.converged_generation == resource.generation:
-            return WriteTag.of(resource, WriteCause.DRIFT)
-        return WriteTag.of(resource)
+        return self.parent.write_tag
 
     def update_status(self, **fields: object) -> None:
         """Set fields of the status entry."""
@@ -218,4 +205,4 @@ class DatabaseContext:
 
     def owns_role(self, role: str) -> bool:
         """Return True if the resource's claim proves that it owns the role."""
-        return self.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED
+        return self.parent.owns_role(role)

@@ -12,14 +12,17 @@ from collections.abc import Iterable, Mapping
 from freehold.api.annotations import ROTATE_ANNOTATION
 from freehold.api.blocked import BlockedBy, Retry
 from freehold.api.messages import field_error
+from freehold.api.reasons import Reason
 from freehold.audit.write_tag import WriteCause
 from freehold.base.identity import digest
+from freehold.base.sql import Sql
 from freehold.postgres.api.cluster import adoption_denial, extension_denial
-from freehold.postgres.api.common import SUPERUSER
-from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition
+from freehold.postgres.api.common import DATABASES, SUPERUSER
+from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, DatabaseDefinition, readable_databases
 from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
 from freehold.postgres.cnpg.database import DEFAULT_TEMPLATE, DatabaseProgress
+from freehold.postgres.cnpg.lockouts import connect_id
 from freehold.postgres.cnpg.reserved_roles import reservation_denial
 from freehold.postgres.sql.catalog import Catalog, CatalogObject, CatalogObjects, OwnershipState
 from freehold.postgres.sql.copies import reassign_contents_statements
@@ -33,10 +36,11 @@ from freehold_controllers.postgres.database.access import (
     correct_privileges,
     declared_access,
     grant_maintenance_access,
+    read_catalog,
     revoke_maintenance_access,
 )
 from freehold_controllers.postgres.database.adoption import adopt
-from freehold_controllers.postgres.database.claims import CatalogKey
+from freehold_controllers.postgres.database.claims import CatalogKey, read_proving_claim
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.context import (
     CLAIMED,
@@ -49,6 +53,7 @@ from freehold_controllers.postgres.database.context import (
     DatabaseContext,
     DatabaseResource,
 )
+from freehold_controllers.postgres.database.lockouts import record_applied
 from freehold_controllers.postgres.database.roles import (
     allowed_options,
     reconcile_parameters,
@@ -118,6 +123,9 @@ async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition)
     if reachable and not database.errors:
         for role, secret in database.secrets.items():
             await request_role(database, entry, role, secret.name)
+        for key in _declared_keys(database, entry):
+            if database.parent.applied(key) is None:
+                record_applied(database.parent, key)
 
 
 async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -127,6 +135,9 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
     """
     if SECRETS_READY not in database.passed or not isinstance(database.cluster.state, ReachableServer):
         return
+    if database.claims.record(database.key).lockouts:
+        # CloudNativePG could not work in a database without ALLOW_CONNECTIONS. Only superusers pass this limit.
+        entry = entry.model_copy(update={"connection_limit": 0})
     with database.step(ROLES_READY):
         require_options_allowed(database, entry)
         await _require_roles_ready(database)
@@ -139,7 +150,7 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
         with database.step(ROLES_READY):
             await reconcile_parameters(database, entry)
         with database.step(ROLES_READY):
-            await grant_maintenance_access(database, database.secrets)
+            await grant_maintenance_access(database, filter(database.owns_role, database.secrets))
             await _restore_roles(database, _changed_roles(database))
             await require_attributes_applied(database)
     observed = database.observed
@@ -256,8 +267,8 @@ async def _require_roles_ready(database: DatabaseContext) -> None:
     pending = [
         role
         for role, secret in database.secrets.items()
-        if database.claims.ownership_state((ROLE_CLASS, role)) is not OwnershipState.OWNED
-        or not server.cnpg.is_role_applied(role, secret)
+        if database.parent.role_limits(role).has_password
+        and not (database.owns_role(role) and server.cnpg.is_role_applied(role, secret))
     ]
     if not pending:
         return
@@ -296,8 +307,10 @@ async def _record_password_versions(database: DatabaseContext, entry: DatabaseDe
     token = database.parent.resource.annotations.get(ROTATE_ANNOTATION)
     rotation = database.status.last_rotation if token is None else digest(token)
     ending = _roles_to_disconnect(entry, changed, rotated=rotation != database.status.last_rotation)
+    ending = list(filter(database.owns_role, ending))
     disabled: dict[str, int] = {}
     if ending:
+        await database.parent.forget_applied(ending)
         server = database.cluster.server()
         # A session may have set its own password at a moment when CloudNativePG takes that for its own change.
         # CloudNativePG therefore sets the password again once no session is left.
@@ -340,9 +353,14 @@ async def _restore_roles(database: DatabaseContext, changed: Mapping[str, int]) 
 
 async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     _require_extensions_usable(database.cluster, entry)
+    if not database.owns_role(entry.admin_role):
+        message = f"the owner role {entry.admin_role} was dropped"
+        raise ReconcileError(Reason.LOCKOUT_KEPT, message, remedy="see the notice LockoutKept")
     observed = database.observed
     if observed is None:
         raise await _create_database(database, entry)
+    if database.claims.record(database.key).lockouts and not observed.can_connect:
+        return
     await _reassign_new_copy(database, entry, observed)
     progress = await _update_database(database, entry, observed)
     if progress.failed:
@@ -416,18 +434,38 @@ async def _reassign_new_copy(database: DatabaseContext, entry: DatabaseDefinitio
     The spec does not identify a copy, because a tenant can remove `template`. The request names template0 only after
     the transfer.
     """
-    if database.cluster.cnpg_databases.requested_template(database.names, database.owner) == DEFAULT_TEMPLATE:
+    template = database.cluster.cnpg_databases.requested_template(database.names, database.owner)
+    if template == DEFAULT_TEMPLATE:
         return
     proof = database.claims.record(database.key).proof
-    if observed.is_new and observed.owner == SUPERUSER and proof is not None and proof.origin == "created":
-        statements = reassign_contents_statements(entry.admin_role)
-        await database.cluster.server().primary.execute(statements, database.write_tag, entry.name)
+    if not (observed.is_new and observed.owner == SUPERUSER and proof is not None and proof.origin == "created"):
+        return
+    primary = database.cluster.server().primary
+    succession: list[Sql] = []
+    if source := await _template_definition(database.cluster, template or entry.template):
+        access = declared_access(database, entry)
+        succession += access.succession_statements(await read_catalog(primary, access), source)
+    transfer = reassign_contents_statements(entry.admin_role, entry.standard_roles.values())
+    await primary.execute([*succession, *transfer], database.write_tag, entry.name)
+
+
+async def _template_definition(cluster: ClusterContext, template: str | None) -> DatabaseDefinition | None:
+    """Return the spec entry of the resource that owns a template, or None if no resource declares it."""
+    claim = await read_proving_claim(cluster, (DATABASE_CLASS, template)) if template else None
+    if claim is None:
+        return None
+    holder = claim.spec.holder
+    resource = await cluster.children.get(DATABASES, holder.name, holder.namespace)
+    entries = readable_databases(resource) if resource else ()
+    return next((entry for entry in entries if entry.name == template), None)
 
 
 async def _ensure_privileges(database: DatabaseContext, access: DatabaseAccess) -> Catalog:
     """Correct the privileges and return the resulting catalog."""
     tag = database.write_tag
     observed, statements = await correct_privileges(database.cluster.server(), access, tag)
+    for role in {*database.secrets} - access.locked_out:
+        database.parent.amend_applied(role, connect=connect_id(database.cluster.server().observed[database.key]))
     if statements and database.status.database_ref is not None:
         database.record_event("PrivilegesRepaired", summarize_statements(statements))
     if statements and tag.cause is WriteCause.DRIFT:

@@ -10,13 +10,18 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from freehold.api.blocked import Retry
+from freehold.audit.write_tag import WriteTag
+from freehold.base.sql import identifier
+from freehold.postgres.api.common import list_first
 from freehold.postgres.api.database import ROLE_CLASS, DatabaseDefinition, RoleStatus
 from freehold.postgres.sql import privileges, statements
 from freehold.postgres.sql.catalog import OwnershipState
+from freehold.postgres.sql.owned_objects import build_dependencies_query
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database import access, proofs, secrets
-from freehold_controllers.postgres.database.context import DatabaseContext
-from freehold_controllers.postgres.database.roles import former_standard_roles
+from freehold_controllers.postgres.database.cluster_context import ReachableServer
+from freehold_controllers.postgres.database.context import CLEANED_UP, DatabaseContext
+from freehold_controllers.postgres.database.roles import definer_objects, former_standard_roles
 from freehold_controllers.postgres.database.sessions import disable_active_roles, record_for_standbys
 
 
@@ -37,6 +42,7 @@ def removed_roles(database: DatabaseContext) -> list[str]:
 async def disable_removed_roles(database: DatabaseContext) -> None:
     """Take LOGIN from the `removed_roles` and terminate their sessions in all databases. Runs before the role sync."""
     roles = removed_roles(database)
+    await database.parent.forget_applied(roles)
     await disable_active_roles(database.cluster.server(), roles, database.write_tag)
     await access.revoke_maintenance_access(database, roles)
 
@@ -71,6 +77,7 @@ async def _enable_retained_roles(database: DatabaseContext) -> None:
     """Give LOGIN back to the roles of a database that is retained after its drop was blocked."""
     server = database.cluster.server()
     roles = [each for each in _undeclared_roles(database) if database.roles[each].exists and database.owns_role(each)]
+    roles = [role for role in roles if database.parent.role_limits(role).may_log_in]
     # CloudNativePG would take LOGIN away again while the role list says so.
     if any(server.cnpg.is_login_disabled(each) and database.roles[each].secret_ref for each in roles):
         raise ReconcileError.waiting("Deleting", "enabling the roles of the retained database", retry=Retry.BACKOFF)
@@ -113,16 +120,21 @@ def _keep_if_unclaimed(database: DatabaseContext) -> None:
 async def retire_roles(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Request the removal of undeclared roles, whose objects go to the database owner. Runs before the role sync."""
     for role in sorted(database.roles.keys() - entry.role_fields.values()):
-        if _mark_moved_roles(database, [role]):
-            if await _evict_role(database, entry, role):
-                database.request_roles(without=[role])
-        elif database.roles[role].exists and await _evict_role(database, entry, role):
-            _request_role_drop(database, [role])
+        with database.step(CLEANED_UP):
+            await _retire_role(database, entry, role)
     for role in former_standard_roles(database, entry):
         if not await _evict_role(database, entry, role):
             message = f"role {role} will lose its former privileges when it owns no database and its successor exists"
             raise ReconcileError.waiting("Deleting", message, retry=Retry.BACKOFF)
-        database.request_roles(database.roles[role].model_copy(update={"additional": True}))
+        database.request_roles(database.roles[role].model_copy(update={"additional": True, "former_owner": None}))
+
+
+async def _retire_role(database: DatabaseContext, entry: DatabaseDefinition, role: str) -> None:
+    if _mark_moved_roles(database, [role]):
+        if await _evict_role(database, entry, role):
+            database.request_roles(without=[role])
+    elif database.roles[role].exists and await _evict_role(database, entry, role):
+        _request_role_drop(database, [role])
 
 
 async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -145,7 +157,8 @@ def _mark_moved_roles(database: DatabaseContext, roles: Collection[str]) -> set[
     They stay in this database's status while they have privileges here. Only the other database requests them.
     """
     moved = database.parent.desired_roles.intersection(roles)
-    database.request_roles(*(RoleStatus(name=each, exists=True) for each in moved))
+    for role in moved:
+        database.request_roles(RoleStatus(name=role, exists=True, former_owner=database.roles[role].former_owner))
     return moved
 
 
@@ -170,14 +183,29 @@ async def _evict_role(database: DatabaseContext, entry: DatabaseDefinition, role
     successors = declared.successors(catalog) if role in declared.replaced_roles else []
     if not all(map(database.owns_role, successors)):
         return False
+    # A role that stays would get CONNECT again, and lose its sessions at each attempt.
+    if role in entry.role_fields.values():
+        await _require_movable_objects(database, entry, role)
     tag = database.write_tag
+    await database.parent.forget_applied([role])
     await record_for_standbys(server, databases=[entry.name])
     await server.primary.execute([privileges.revoke_connect_statement(role, entry.name)], tag, entry.name)
+    await server.primary.execute([privileges.TERMINATE_UNAUTHORIZED_SESSIONS], tag, entry.name)
+    await _require_movable_objects(database, entry, role)
     handover = declared.handover_statements(catalog, successors)
     is_renamed = declared.was_read_write(role, catalog) and database.owns_role(entry.rw_role)
     cleanup = privileges.role_cleanup_statements(role, entry.admin_role, entry.rw_role if is_renamed else None)
     await server.primary.execute([*handover, *cleanup], tag, entry.name)
     return True
+
+
+async def _require_movable_objects(database: DatabaseContext, entry: DatabaseDefinition, role: str) -> None:
+    if objects := (await definer_objects(database, [role])).get(role):
+        raise ReconcileError.retrying(
+            "RoleCleanupBlocked",
+            f"role {role} owns {objects}, which would run with the privileges of {entry.admin_role}",
+            remedy=f"as the superuser, drop them, or review them and make {entry.admin_role} their owner",
+        )
 
 
 async def _drop_database(database: DatabaseContext) -> bool:
@@ -225,13 +253,20 @@ async def _release_dropped_roles(database: DatabaseContext, roles: Collection[st
             )
         if roles_status and role in (roles_status.failed or ()) and database.owns_role(role):
             # CloudNativePG retries only when the Cluster changes, not when the dependent objects are gone.
-            try:
-                await server.primary.execute([statements.drop_role_statement(role)], database.write_tag)
-            except ReconcileError as error:
-                raise ReconcileError(
-                    "RoleCleanupBlocked", f"cannot drop role {role}: {error}", retry=error.retry
-                ) from error
+            await drop_role(server, role, database.write_tag)
     if remaining:
         raise server.roles_error or ReconcileError.waiting(
             "Deleting", f"dropping roles: {', '.join(sorted(remaining))}", retry=Retry.BACKOFF
         )
+
+
+async def drop_role(server: ReachableServer, role: str, tag: WriteTag) -> None:
+    """Drop a role. Raise `ReconcileError` with the names of the databases in which something depends on it."""
+    if rows := await server.primary.query(build_dependencies_query([role])):
+        places = list_first([f"database {name}" if name else "the server" for name, _owns in rows])
+        raise ReconcileError.retrying(
+            "RoleCleanupBlocked",
+            f"cannot drop role {role}, because it has objects or privileges in {places}",
+            remedy=f"as the superuser, drop or reassign its objects there, and run `DROP OWNED BY {identifier(role)}`",
+        )
+    await server.primary.execute([statements.drop_role_statement(role)], tag)

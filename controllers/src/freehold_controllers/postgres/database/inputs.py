@@ -12,6 +12,7 @@ from contextlib import suppress
 from pydantic import ValidationError
 
 from freehold.kube.objects import Object
+from freehold.postgres.api.common import ACCESS_ROLE_PREFIX
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, PostgresDatabaseSpec
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.context import DatabaseResource
@@ -51,6 +52,8 @@ class ClusterInputs:
         self._shared.append((server.uid, server.cnpg.primary_instance, server.cnpg.parameter_names))
         for key, observed in sorted(server.observed.items()):
             self._by_key[key].append(observed)
+            for parent in () if key[1].startswith(ACCESS_ROLE_PREFIX) else observed.in_roles:
+                self._by_key[ROLE_CLASS, parent].append((key, observed.in_roles))
             if observed.owner:
                 self._by_key[ROLE_CLASS, observed.owner].append(key)
         for role, fact in (*server.cnpg.role_facts(), *server.status.before.role_owners.items()):

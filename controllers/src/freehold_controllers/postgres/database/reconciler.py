@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -32,7 +33,7 @@ from freehold.kube.conditions import get_conditions
 from freehold.kube.errors import ApiError, Forbidden, Invalid
 from freehold.kube.objects import CUSTOM_RESOURCE_DEFINITIONS, Key, Object
 from freehold.postgres.api.cluster import PostgresClusterSpec, allowed_role_options, allows_namespace
-from freehold.postgres.api.common import CLUSTERS, DATABASES
+from freehold.postgres.api.common import ACCESS_ROLE_PREFIX, CLUSTERS, DATABASES, list_first
 from freehold.postgres.api.database import (
     DATABASE,
     ROLE_CLASS,
@@ -46,7 +47,7 @@ from freehold.postgres.cnpg.phases import Phase
 from freehold.postgres.cnpg.reserved_roles import reserve
 from freehold.postgres.cnpg.roles import RoleIntent, RoleRequester, RoleState
 from freehold.postgres.sql.catalog import OwnershipState
-from freehold.postgres.sql.statements import roles_owned_by
+from freehold.postgres.sql.statements import remove_password_statement, revoke_memberships_statement, roles_owned_by
 from freehold.telemetry import logs
 from freehold_controllers.common import finalizers
 from freehold_controllers.common.errors import ReconcileError
@@ -55,7 +56,17 @@ from freehold_controllers.common.status import READY, ConditionUpdate
 from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.claims import translate_unreadable_claims
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.database import access, cancellation, create, delete, proofs, roles, sessions
+from freehold_controllers.postgres.database import (
+    access,
+    cancellation,
+    create,
+    delete,
+    lockouts,
+    memberships,
+    proofs,
+    roles,
+    sessions,
+)
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
 from freehold_controllers.postgres.database.context import (
     CLAIMED,
@@ -69,6 +80,7 @@ from freehold_controllers.postgres.database.context import (
     DatabaseContext,
     DatabaseResource,
 )
+from freehold_controllers.postgres.database.dependent import Dependent
 from freehold_controllers.postgres.database.inputs import ClusterInputs
 from freehold_controllers.postgres.database.retained import disable_retained_roles
 from freehold_controllers.postgres.schedule import RETRY_INTERVAL
@@ -109,6 +121,9 @@ async def reconcile_databases(
         await cancellation.cancel_orphaned_requests(cluster, resources)
         cancelled = await _cancel_requests(due, failed)
         await _sync_roles(cluster.state, [_build_requester(each, due=each in due) for each in resources], cancelled)
+        for resource in due:
+            with _isolate_errors(resource, failed):
+                await _enforce_role_list(resource)
     finished = await _finish_all(due, failed)
     written = ClusterInputs(cluster)
     for resource in finished:
@@ -227,6 +242,7 @@ async def _prepare(resource: DatabaseResource) -> None:
         await resource.claims.load(resource.named_keys)
     if await _exclude(resource):
         return
+    await _observe_access(resource)
     try:
         spec = resource.resource.parsed(PostgresDatabaseSpec)
         if cluster.resource:
@@ -257,8 +273,21 @@ async def _prepare(resource: DatabaseResource) -> None:
     await resource.checkpoint()
 
 
+async def _observe_access(resource: DatabaseResource) -> None:
+    """Run the steps that a paused or invalid resource needs too, so that no access returns or outlasts its end."""
+    await lockouts.keep_lockouts(resource)
+    for database in resource.databases:
+        for role in database.roles.values():
+            database.request_roles(role.model_copy(update={"disabled": role.name in resource.disabled_roles or None}))
+        if isinstance(resource.cluster.state, ReachableServer):
+            with database.step(CLEANED_UP):
+                await memberships.track_members(database)
+
+
 async def _prepare_database(database: DatabaseContext) -> None:
     if database.entry:
+        if isinstance(database.cluster.state, ReachableServer):
+            roles.mark_former_owner(database, database.entry)
         await create.prepare_database(database, database.entry)
         with database.step(CLEANED_UP):
             await roles.end_revoked_sessions(database)
@@ -405,7 +434,7 @@ async def _sync_roles(server: ReachableServer, requesters: Sequence[RoleRequeste
     with suppress(ValidationError):
         spec, key = server.spec, writer.resource.key
         denied = {role for role, each in owners.items() if not allows_namespace(spec, key.namespace, each.namespace)}
-        disabled = set(filter(cnpg.listed_secret, denied))
+        disabled = set(filter(cnpg.is_present, denied))
         state = replace(state, allowed_options=partial(allowed_role_options, spec, key), disabled=disabled)
     merged = cnpg.merge_roles(requesters, state)
     status = cnpg.roles_status(merged)
@@ -425,10 +454,26 @@ async def _sync_roles(server: ReachableServer, requesters: Sequence[RoleRequeste
     await writer.checkpoint()
 
 
+async def _enforce_role_list(resource: Dependent[Any]) -> None:
+    """Take from the resource's roles with SQL what CloudNativePG would take only later, or not at all."""
+    server = resource.cluster.server()
+    tag = resource.write_tag
+    owned = [role for role in resource.held_roles if resource.owns_role(role)]
+    await sessions.disable_active_roles(server, [role for role in owned if role in resource.disabled_roles], tag)
+    for role in filter(server.cnpg.is_present, owned):
+        observed = server.observed[ROLE_CLASS, role]
+        if observed.has_password and not resource.role_limits(role).has_password:
+            await server.primary.execute([remove_password_statement(role)], tag)
+        kept = server.cnpg.listed_attributes(role).in_roles
+        if len(observed.in_roles) > len(kept.intersection(observed.in_roles)) and not resource.paused:
+            await server.primary.execute([revoke_memberships_statement(role, kept)], tag)
+
+
 def _build_requester(resource: DatabaseResource, *, due: bool) -> RoleRequester:
     created = resource.resource.created or resource.cluster.deps.now
     intents = tuple(_role_intents(resource)) if due and not resource.blocked else None
-    return RoleRequester(resource.role_owner, created, intents)
+    limits = {role: resource.role_limits(role) for role in (*resource.held_roles, *resource.disabled_roles)}
+    return RoleRequester(resource.role_owner, created, intents, limits)
 
 
 def _role_intents(resource: DatabaseResource) -> Iterator[RoleIntent]:
@@ -476,7 +521,7 @@ def _summarize_status(resource: DatabaseResource) -> None:
             first = resource.blocked or next(iter(database.errors.values()), unreachable)
             database.update_status(ready=first is None and not database.removed, message=str(first) if first else None)
     status.update(databases=[each.status for each in resource.databases] or None, binding=_binding(resource))
-    status.set_notices(_notices(resource))
+    lockouts.report_lockouts(resource, _notices(resource))
     # Report errors that need user action before those that only need time.
     error = resource.blocked or min(errors, key=lambda each: each.is_waiting, default=unreachable)
     if error and error.lacks_dependency and not obj.deleting:
@@ -494,13 +539,30 @@ def _notices(resource: DatabaseResource) -> list[Notice]:
     found: dict[str, list[str]] = {}
     declared = [database for database in resource.databases if database.entry]
     for database in declared:
-        for reason, message in (database.notices or {}).items():
+        for reason, message in ((database.notices or {}) | database.other_notices | _disabled_notice(database)).items():
             found.setdefault(reason, []).append(f"{database.status.name}: {message}")
     notices = {reason: Notice(reason=reason, message="; ".join(messages)) for reason, messages in found.items()}
     if resource.blocked or any(database.notices is None for database in declared):
         notices = {notice.reason: notice for notice in resource.status.before.notices or ()} | notices
     # UndeclaredAccess comes first, because it can mean more access than intended.
     return [notices[reason] for reason in sorted(notices, reverse=True)]
+
+
+def _disabled_notice(database: DatabaseContext) -> dict[str, str]:
+    """Return the notice that names the members of disabled roles, because they can still log in with its privileges."""
+    server = database.cluster.state
+    if not isinstance(server, ReachableServer):
+        return {}
+    sentences = []
+    for role in sorted(database.parent.disabled_roles & database.roles.keys()):
+        members = [
+            name.removeprefix(ACCESS_ROLE_PREFIX)
+            for (_class, name), observed in server.observed.items()
+            if role in observed.in_roles
+        ]
+        remark = f", but its members keep its privileges: {list_first(members)}" if members else ""
+        sentences.append(f"role {role} cannot log in{remark}")
+    return {"RoleDisabled": "; ".join(sentences)} if sentences else {}
 
 
 def _await_cluster(resource: DatabaseResource, error: ReconcileError) -> ReconcileError:

@@ -5,17 +5,18 @@ CloudNativePG applies attributes and memberships from the Cluster's role list. P
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from freehold.api.blocked import Retry
 from freehold.audit.write_tag import WriteCause
 from freehold.postgres.api.cluster import allowed_role_options, role_option_denial
-from freehold.postgres.api.common import LocalReference
+from freehold.postgres.api.common import LocalReference, list_first
 from freehold.postgres.api.database import ROLE_CLASS, DatabaseDefinition, RoleStatus
 from freehold.postgres.api.roles import ROLE_PARAMETER, RoleAttributes, RoleOption
 from freehold.postgres.cnpg.roles import WAITING_FOR_CNPG
 from freehold.postgres.sql import parameters
 from freehold.postgres.sql.catalog import OwnershipState, build_object_owners_query
+from freehold.postgres.sql.owned_objects import build_definer_objects_query
 from freehold.postgres.sql.parameters import ParameterChange
 from freehold.postgres.sql.privileges import reassign_statement
 from freehold_controllers.common.errors import ReconcileError
@@ -43,14 +44,15 @@ def require_options_allowed(database: DatabaseContext, entry: DatabaseDefinition
 async def request_role(database: DatabaseContext, entry: DatabaseDefinition, role: str, secret: str) -> None:
     """Request a declared role with this password Secret, unless it is a new additional role that is not allowed."""
     additional = role not in entry.standard_roles.values()
-    if not database.owns_role(role):
+    if not database.owns_role(role) and not database.parent.role_limits(role).dropped:
         if additional and "additionalRoles" not in allowed_options(database):
             return
         if not database.claims.recent_failure((ROLE_CLASS, role)):
             await database.claims.record_create_attempt((ROLE_CLASS, role))
     additional &= role not in former_standard_roles(database, entry)
-    reference = LocalReference(name=secret)
-    database.request_roles(RoleStatus(name=role, secret_ref=reference, exists=True, additional=additional or None))
+    earlier = database.roles.get(role) or RoleStatus(name=role, exists=True)
+    fields = {"secret_ref": LocalReference(name=secret), "exists": True, "additional": additional or None}
+    database.request_roles(earlier.model_copy(update=fields))
 
 
 def requested_attributes(resource: DatabaseResource, role: str) -> RoleAttributes:
@@ -63,7 +65,8 @@ def requested_attributes(resource: DatabaseResource, role: str) -> RoleAttribute
                 options -= {"createdb"}
             # CloudNativePG grants memberships by name, so both roles need proof of ownership.
             members = set(_owned_roles(database, entry)).difference(former_standard_roles(database, entry))
-            return entry.role_attributes(role).restricted_to(options, members if role in members else ())
+            parents = members - resource.role_limits(role).memberships if role in members else ()
+            return entry.role_attributes(role).restricted_to(options, parents)
     return RoleAttributes()
 
 
@@ -114,7 +117,7 @@ async def require_attributes_applied(database: DatabaseContext) -> None:
     server = database.cluster.server()
     if different := [
         role
-        for role in database.secrets
+        for role in filter(database.owns_role, database.secrets)
         if server.observed[ROLE_CLASS, role].attributes != requested_attributes(database.parent, role)
     ]:
         await request_role_check(database)
@@ -166,10 +169,40 @@ async def _reassign_members_objects(database: DatabaseContext, entry: DatabaseDe
     if not members:
         return []
     primary = database.cluster.server().primary
-    owners = await primary.query(build_object_owners_query(entry.name, members))
-    transfers = [reassign_statement(role, entry.admin_role) for role, owns_database in owners if not owns_database]
+    owners = {row[0]: row[1] for row in await primary.query(build_object_owners_query(entry.name, members))}
+    pinned = await definer_objects(database, owners)
+    if pinned:
+        described = "; ".join(f"{role} owns {objects}" for role, objects in pinned.items())
+        database.other_notices["ObjectsNotMoved"] = (
+            f"{described}, which would run with the privileges of {entry.admin_role}. Such a role keeps its objects "
+            f"and acts as itself; drop them, or review them and make {entry.admin_role} their owner"
+        )
+    keeping = [role for role, owns_database in owners.items() if owns_database or role in pinned]
+    transfers = [reassign_statement(role, entry.admin_role) for role in owners if role not in keeping]
     await primary.execute(transfers, database.write_tag, entry.name)
-    return [role for role, owns_database in owners if owns_database]
+    return keeping
+
+
+async def definer_objects(database: DatabaseContext, roles: Iterable[str]) -> dict[str, str]:
+    """Describe the views and functions of each role that must not go to the owner role, if it has any.
+
+    Those of a former owner have always run with the owner's privileges.
+    """
+    checked = [role for role in roles if not (role in database.roles and database.roles[role].former_owner)]
+    if not checked:
+        return {}
+    found: dict[str, list[str]] = {}
+    query = build_definer_objects_query(checked)
+    for role, description in await database.cluster.server().primary.query(query, database.status.name):
+        found.setdefault(role, []).append(description)
+    return {role: list_first(descriptions) for role, descriptions in found.items()}
+
+
+def mark_former_owner(database: DatabaseContext, entry: DatabaseDefinition) -> None:
+    """Record the role that is about to lose the database to the declared owner role."""
+    owner = database.observed.owner if database.observed else None
+    if owner != entry.admin_role and owner in database.roles:
+        database.request_roles(database.roles[owner].model_copy(update={"former_owner": True}))
 
 
 async def _change_parameter(database: DatabaseContext, change: ParameterChange) -> None:

@@ -25,6 +25,13 @@ async def end_sessions(server: ReachableServer, roles: Collection[str], tag: Wri
     await server.primary.execute([statements.terminate_sessions_statement(roles)], tag)
 
 
+async def end_sessions_in_databases(server: ReachableServer, pairs: Collection[str], tag: WriteTag) -> None:
+    """Terminate the sessions of roles in single databases. `pairs` are as in `terminate_by_oid_statement`."""
+    if pairs:
+        await record_for_standbys(server, pairs=pairs)
+        await server.primary.execute([statements.terminate_by_oid_statement(pairs=sorted(pairs))], tag)
+
+
 async def disable_active_roles(server: ReachableServer, roles: Collection[str], tag: WriteTag) -> None:
     """Disable those of the existing roles that have LOGIN or a session."""
     if active := [role for role in sorted(roles) if server.observed[ROLE_CLASS, role].is_active]:
@@ -42,14 +49,19 @@ async def disable_roles(server: ReachableServer, roles: Collection[str], tag: Wr
 
 
 async def record_for_standbys(
-    server: ReachableServer, *, roles: Collection[str] = (), databases: Collection[str] = ()
+    server: ReachableServer,
+    *,
+    roles: Collection[str] = (),
+    databases: Collection[str] = (),
+    pairs: Collection[str] = (),
 ) -> None:
     """Have the standbys end all sessions of `roles`, and the sessions in `databases` whose role lacks CONNECT.
 
     A role that loses CONNECT keeps its other sessions. Otherwise a tenant could end those of a neighbor with a GRANT.
+    `pairs` are as in `terminate_by_oid_statement`.
     """
     standbys = server.cnpg.instance_addresses.keys() - {server.cnpg.primary_instance}
-    if not standbys or not (roles or databases):
+    if not standbys or not (roles or databases or pairs):
         return
     pending = dict(server.status.current.standby_sessions or {})
     role_oids = {server.observed[ROLE_CLASS, role].oid for role in roles}
@@ -59,6 +71,7 @@ async def record_for_standbys(
         fields = {
             "role_oids": sorted(role_oids.union(earlier.role_oids)),
             "database_oids": sorted(database_oids.union(earlier.database_oids or ())) or None,
+            "role_database_oids": sorted({*pairs, *(earlier.role_database_oids or ())}) or None,
             "wal_position": None,
         }
         pending[instance] = earlier.model_copy(update=fields)
@@ -96,7 +109,9 @@ async def _end_on_instance(server: ReachableServer, instance: str, sessions: Sta
     try:
         [(has_replayed,)] = await client.query(statements.build_replayed_query(position))
         # Also before the replay, which a query of these sessions can hold up.
-        terminate = statements.terminate_by_oid_statement(sessions.role_oids, sessions.database_oids or ())
+        terminate = statements.terminate_by_oid_statement(
+            sessions.role_oids, sessions.database_oids or (), sessions.role_database_oids or ()
+        )
         await client.execute([terminate], server.write_tag(WriteCause.SPEC_CHANGE))
     except ReconcileError as error:
         message = (

@@ -69,19 +69,23 @@ class StandbySessions(AtomicStatus):
     """OIDs of their roles. A session outlasts the name of a dropped role."""
     database_oids: list[int] | None = None
     """OIDs of the databases in which the sessions of roles without CONNECT end too."""
+    role_database_oids: list[str] | None = None
+    """The OIDs of a role and a database, as ROLE/DATABASE, for each role whose sessions end only in that database."""
     wal_position: str | None = None
     """Position in the WAL up to which the standby accepts the earlier logins. Unset until it is known."""
 
 
 class RoleOwner(AtomicStatus):
-    """The PostgresDatabase that owns a role."""
+    """The PostgresDatabase or PostgresRole that owns a role."""
 
+    kind: str | None = None
+    """Kind of the resource. Unset for a PostgresDatabase."""
     namespace: str
-    """Namespace of the PostgresDatabase."""
+    """Namespace of the resource."""
     name: str
-    """Name of the PostgresDatabase."""
+    """Name of the resource."""
     uid: str
-    """UID of the PostgresDatabase."""
+    """UID of the resource."""
 
 
 class RoleConflict(AtomicStatus):
@@ -390,6 +394,10 @@ class PostgresClusterSpec(ClusterSettings):
     allowed_role_options: Annotated[list[RoleOption], Field(max_length=4)] | None = None
     """Features that PostgresDatabases may use in roles. createdb and replication apply only to this namespace. Removing
     an entry revokes the attribute or the memberships, but keeps existing additional roles. By default none is allowed.
+    """
+    accepted_roles: Annotated[list[Annotated[RoleName, Content.TEXT]], Field(max_length=100)] | None = None
+    """Roles that you manage yourself, such as that of the DBAs. Each database reports the access of these roles and
+    their members as AcceptedAccess, which has no alert.
     """
     hibernated: bool = False
     """Stops all instances and keeps their volumes. Defaults to false."""

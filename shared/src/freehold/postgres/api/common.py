@@ -3,19 +3,25 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Iterable, Mapping
+from copy import deepcopy
 from dataclasses import dataclass
-from typing import Annotated, Literal
+from datetime import datetime
+from typing import Annotated, Any, Literal, TypeVar
 
-from pydantic import ConfigDict, Field, StringConstraints
+from pydantic import ConfigDict, Field, StringConstraints, ValidationError
 from pydantic.config import JsonDict
 
 from freehold.api.common import ATOMIC_MAP, ObjectName, Status
 from freehold.api.model import Model
+from freehold.api.notices import Notice
 from freehold.api.resource import AGE, VERSION, PatternMessage, PrinterColumn, ResourceType, Rule
-from freehold.api.stored import Stored
+from freehold.api.stored import Stored, remove_value
 from freehold.api.text import Content, Text
 from freehold.base.identifiers import quote
 from freehold.base.identity import digest
+
+M = TypeVar("M", bound=Model)
 
 POSTGRES_GROUP = "postgres.freehold.dev"
 
@@ -77,12 +83,68 @@ class PhasedStatus(Status):
     """Most recent generation of the spec that was fully applied."""
 
 
+class AppliedAccess(AtomicStatus):
+    """The access of a role or database as Freehold last saw it applied. The loss of a part of it is a lock-out."""
+
+    timeline: str
+    """Identifies the server and its timeline. A restore, a failover or a major upgrade changes it."""
+    oid: int
+    """OID of the role or database."""
+    open: bool | None = None
+    """True if the role could log in, or the database accepted connections."""
+    password_version: str | None = None
+    """The resourceVersion of the Secret whose password the role had."""
+    in_roles: dict[str, int] | None = None
+    """The OID of each role whose member it was."""
+    connect: str | None = None
+    """The OID and the owner of the database on which it had CONNECT."""
+
+
+class DependentStatus(PhasedStatus):
+    """Status fields shared by the kinds that have roles on a PostgresCluster."""
+
+    last_transition_time: datetime | None = None
+    """Time at which the resource last started provisioning or left the Ready phase."""
+    notices: list[Notice] | None = None
+    """Facts that do not affect the readiness of the resource. The Notice condition repeats them."""
+    lockouts: list[str] | None = None
+    """The roles and databases with a lock-out that is kept. The notice LockoutKept has the details."""
+    applied: dict[str, AppliedAccess] | None = Field(default=None, json_schema_extra=ATOMIC_MAP)
+    """The access of each role and database as it was last seen applied, from which lock-outs are recognized."""
+
+
 PHASE = PrinterColumn("PHASE", ".status.phase")
 READY_REASON = PrinterColumn("REASON", '.status.conditions[?(@.type=="Ready")].reason')
 READY_MESSAGE = PrinterColumn("MESSAGE", '.status.conditions[?(@.type=="Ready")].message', priority=1)
 LAST_COLUMNS = (READY_REASON, READY_MESSAGE, AGE)
 
 CATEGORIES = ("freehold", "postgres")
+
+
+def readable_items(model: type[M], items: Iterable[Mapping[str, Any]] | None) -> list[M]:
+    """Parse the items of a list without their invalid or unknown fields. Omit an item that lacks a required one.
+
+    A resource can be stored with a value that this version rejects. That must not hide its `disabled` or `until`.
+    """
+    parsed = (_readable_item(model, deepcopy(dict(item))) for item in items or ())
+    return [item for item in parsed if item is not None]
+
+
+def _readable_item(model: type[M], item: dict[str, Any]) -> M | None:
+    while True:
+        try:
+            return model.model_validate(item)
+        except ValidationError as error:
+            location = error.errors()[0]["loc"]
+            if not location or location[0] not in item:
+                return None
+            remove_value(item, location)
+
+
+def list_first(items: Collection[str], limit: int = 5) -> str:
+    """Return the first few items in alphabetical order, for a message of bounded size."""
+    listed = ", ".join(sorted(items)[:limit])
+    return f"{listed} and others" if len(items) > limit else listed
 
 
 def list_map_keys(*names: str) -> JsonDict:
@@ -120,7 +182,9 @@ NAME_RULES = (
 
 # CloudNativePG makes the user pgbouncer the administrator of its poolers.
 _RESERVED_ROLES = frozenset({"postgres", "streaming_replica", "pgbouncer", "public", "none"})
-_RESERVED_PREFIXES = ("pg_", "cnpg_")
+ACCESS_ROLE_PREFIX = "freehold:"
+"""Start of the name of an access role, through which the login of a PostgresRole has its privileges."""
+_RESERVED_PREFIXES = ("pg_", "cnpg_", ACCESS_ROLE_PREFIX)
 _RESERVED_DATABASES = frozenset({"postgres", "template0", "template1"})
 _RESERVED_SCHEMAS = frozenset({"public", "information_schema"})
 

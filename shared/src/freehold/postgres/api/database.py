@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime
 from itertools import combinations
 from typing import Annotated, Literal
 
@@ -14,13 +13,12 @@ from freehold.api.common import Reference, ResourceRef
 from freehold.api.markers import immutable
 from freehold.api.messages import field_error
 from freehold.api.model import Model
-from freehold.api.notices import Notice
 from freehold.api.resource import READY, Domain, PatternMessage, PrinterColumn, Resource, Rule, with_cel_rules
 from freehold.api.text import Content, Names, Text
 from freehold.base.identity import Identity, Name
 from freehold.claims.model import ClaimedIdentity
 from freehold.custom_kind import AccountReference, CustomKind
-from freehold.kube.objects import Key
+from freehold.kube.objects import Key, Object
 from freehold.postgres.api import common
 from freehold.postgres.api.children import CNPG_DATABASES
 from freehold.postgres.api.common import (
@@ -31,14 +29,15 @@ from freehold.postgres.api.common import (
     NAME_RULES,
     PHASE,
     AtomicStatus,
+    DependentStatus,
     Identifier,
     KeySelector,
     LocalReference,
     ObjectReference,
-    PhasedStatus,
     ShortString,
     ShortText,
     list_map_keys,
+    readable_items,
 )
 from freehold.postgres.api.risks import DATABASE_RISK
 from freehold.postgres.api.roles import (
@@ -64,6 +63,10 @@ class RoleStatus(AtomicStatus):
     """True if the role should exist, false if it should be dropped."""
     additional: bool | None = None
     """True for an additional role. A former standard role becomes one after its privileges have been revoked."""
+    former_owner: bool | None = None
+    """True if the role has owned the database. Only such a role leaves its views and functions to the owner role."""
+    disabled: bool | None = None
+    """True if the spec disabled the role when it last declared it."""
 
 
 class DatabaseStatus(AtomicStatus):
@@ -97,6 +100,10 @@ class DatabaseStatus(AtomicStatus):
     """Hash of the last value of the annotation freehold.dev/rotate-passwords that was applied."""
     revoking: list[str] | None = None
     """Roles that are losing an attribute or a membership. Their sessions are ended afterward."""
+    members: list[str] | None = None
+    """The memberships in the database's roles, as the OIDs of the member and the role. When one ends, so do the
+    member's sessions in the database.
+    """
     parameters: dict[str, list[str]] | None = None
     """Names of the parameters that Freehold manages, by role. Only these are reset when the spec omits them."""
 
@@ -108,17 +115,13 @@ class SecretBinding(AtomicStatus):
     """Name of the Secret."""
 
 
-class PostgresDatabaseStatus(PhasedStatus):
+class PostgresDatabaseStatus(DependentStatus):
     """Observed state of the databases."""
 
-    last_transition_time: datetime | None = None
-    """Time at which the resource last started provisioning or left the Ready phase."""
     databases: list[DatabaseStatus] | None = Field(default=None, json_schema_extra=list_map_keys("name"))
     """Status of each database."""
     binding: SecretBinding | None = None
     """Secret of the read-write role of the first database, for ServiceBindings (servicebinding.io)."""
-    notices: list[Notice] | None = None
-    """Facts that do not affect the readiness of the resource. The Notice condition repeats them."""
 
 
 DATABASE_CLASS, ROLE_CLASS = "DATABASE", "ROLE"
@@ -445,6 +448,11 @@ def referenced_cluster(spec: PostgresDatabaseSpec, namespace: str) -> ResourceRe
     """Return the referenced PostgresCluster. `namespace` is that of the PostgresDatabase."""
     reference = spec.cluster_ref
     return ResourceRef(CLUSTERS.kind, reference.namespace or namespace, reference.name, "clusterRef")
+
+
+def readable_databases(resource: Object) -> list[DatabaseDefinition]:
+    """Return the entries of a PostgresDatabase without their invalid parts."""
+    return readable_items(DatabaseDefinition, resource.spec.get("databases"))
 
 
 def _identities(spec: PostgresDatabaseSpec, _resource: Key, account: str) -> tuple[Identity, ...]:

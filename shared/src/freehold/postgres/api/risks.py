@@ -122,6 +122,7 @@ _SESSION_PARAMETERS = (
 CLUSTER_RISK = KindRisk(
     _LESS_PROTECTION,
     values={
+        "acceptedRoles": PROTECTION.when(GAINS_ITEM, "so the access of its members fires no alert"),
         "adoptionPolicy": _ADOPTION,
         "allowedNamespaces": ACCESS.when(GAINS_ITEM, "so another namespace may use the cluster"),
         "allowedAdoptions": ACCESS.when(GAINS_ITEM, "so another namespace may take over existing data"),
@@ -205,6 +206,7 @@ DATABASE_RISK = KindRisk(
         "databases.roRoleName": ACCESS,
         "databases.roles.connectionLimit": HARMLESS,
         "databases.roles.createdb": ACCESS,
+        "databases.roles.disabled": ACCESS.when(TURNED_OFF, "so the role can log in again"),
         "databases.roles.inRoles": ACCESS,
         "databases.roles.replication": ACCESS,
         "databases.rwRoleName": ACCESS,

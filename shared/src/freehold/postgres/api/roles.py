@@ -106,6 +106,8 @@ class RoleDefinition(Model):
     """Name of the role. Any name other than that of the owner, read-write or read-only role declares an additional
     role, which can connect to the database and has its own Secret. The cluster must allow additionalRoles.
     """
+    disabled: bool = False
+    """Takes LOGIN from the role and ends its sessions, also while the resource is paused. Its members keep theirs."""
     # CloudNativePG omits a limit of 0 when it rewrites a Cluster, and the default of -1 then applies.
     connection_limit: int | None = Field(default=None, ge=1, le=2**31 - 1)
     """Maximum number of concurrent connections of the role to each instance. By default there is no limit."""

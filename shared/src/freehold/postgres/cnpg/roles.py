@@ -18,6 +18,7 @@ from freehold.postgres.api.cluster import ManagedRolesStatus, RoleConflict, Role
 from freehold.postgres.api.roles import RoleAttributes, RoleOption
 from freehold.postgres.cnpg.cluster import ROLE_FIELDS
 from freehold.postgres.cnpg.diff import build_merge_patch
+from freehold.postgres.cnpg.lockouts import RoleLimits
 
 PRESENT, ABSENT = "present", "absent"
 
@@ -43,11 +44,15 @@ class RoleIntent:
 
 @dataclass(frozen=True, slots=True)
 class RoleRequester:
-    """A PostgresDatabase and its role requests (None if unknown). An unrequested role is released, not dropped."""
+    """A resource and its role requests (None if unknown). An unrequested role is released, not dropped.
+
+    The `limits` of a role apply even if the requests are unknown, as those of a paused resource are.
+    """
 
     owner: RoleOwner
     created: datetime
     intents: tuple[RoleIntent, ...] | None
+    limits: Mapping[str, RoleLimits] = field(default_factory=dict)
 
     @property
     def sort_key(self) -> tuple[datetime, str]:
@@ -217,6 +222,8 @@ def _assign(
     if item is None and holder and _requests_drop(holder, role):
         return
     builder.owners[role] = owner
+    if item is not None and holder and role in holder.limits:
+        item = _limit_item(item, holder.limits[role], exists=role in state.existing)
     if item is not None:
         builder.items[role] = item
     builder.conflicts += [
@@ -224,6 +231,20 @@ def _assign(
         for each in requesters
         if each.owner.uid != owner.uid and _requests_presence(each, role)
     ]
+
+
+def _limit_item(item: Mapping[str, Any], limits: RoleLimits, *, exists: bool) -> Mapping[str, Any] | None:
+    """Return the item with which CloudNativePG keeps a role's lock-outs, or None if it must not create the role."""
+    if item.get("ensure") == ABSENT:
+        return item
+    if limits.dropped and not exists:
+        return None
+    if not limits.may_log_in:
+        item = {**item, "login": False}
+    if not limits.has_password:
+        item = {name: value for name, value in item.items() if name != "passwordSecret"} | {"disablePassword": True}
+    listed = item_attributes(item)
+    return _with_attributes(item, replace(listed, in_roles=listed.in_roles - limits.memberships))
 
 
 def _build_item(role: str, holder: RoleRequester | None, state: RoleState) -> Mapping[str, Any] | None:

@@ -130,7 +130,7 @@ def _find_problem(secret: Object | None, role: str) -> SecretProblem | None:
         return SecretProblem.MISSING_KEYS
     if username(secret) != role:
         return SecretProblem.INVALID_USERNAME
-    if not 0 < len(_password(secret).encode()) <= _MAX_PASSWORD_BYTES or _COSTLY_HASH.search(_password(secret)):
+    if not 0 < len(password_of(secret).encode()) <= _MAX_PASSWORD_BYTES or _COSTLY_HASH.search(password_of(secret)):
         return SecretProblem.INVALID_PASSWORD
     return None if secret.labels.items() >= RELOAD_LABEL.items() else SecretProblem.MISSING_RELOAD_LABEL
 
@@ -140,9 +140,9 @@ def username(secret: Object) -> str:
     return _decode((secret.raw.get("data") or {}).get("username", "")) or ""
 
 
-def _password(secret: Object) -> str:
+def password_of(secret: Object) -> str:
     """Return the password as CloudNativePG sets it: without surrounding white space, such as a file's last newline."""
-    return (_decode(secret.raw["data"]["password"]) or "").strip()
+    return (_decode((secret.raw.get("data") or {}).get("password", "")) or "").strip()
 
 
 def _decode(text: str) -> str | None:
@@ -211,7 +211,7 @@ def rotation_patch(live: Object, password: str, rotation_token: str | None) -> d
 
 def build_cnpg_copy(source: Object, names: DatabaseNames, declared: RoleSecret, owner: ChildOwner) -> dict[str, Any]:
     """Build the copy of a user-provided Secret that CloudNativePG reads in the cluster's namespace."""
-    return build_role_secret(names, declared, _password(source), owner, rotation_token=_PROVIDED)
+    return build_role_secret(names, declared, password_of(source), owner, rotation_token=_PROVIDED)
 
 
 def retained_role_labels(proof: str) -> dict[str, str]:
@@ -235,7 +235,7 @@ def build_application_secret(
     Its type and the keys type, provider, host, port, uri, username and password follow the Service Binding
     specification ("Provisioned Service" and "Well-known Secret Entries").
     """
-    settings, password = declared.settings, _password(source)
+    settings, password = declared.settings, password_of(source)
     data = {
         "type": _BINDING_TYPE,
         "provider": "freehold",

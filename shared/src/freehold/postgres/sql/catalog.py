@@ -16,7 +16,7 @@ from enum import Enum, StrEnum
 
 from freehold.base.sql import Sql, escape_string_literal, join, keywords, literal, sql
 from freehold.claims.model import ClaimSpec, PostgresRecord
-from freehold.postgres.api.common import SUPERUSER
+from freehold.postgres.api.common import ACCESS_ROLE_PREFIX, SUPERUSER
 from freehold.postgres.api.roles import RoleAttributes
 
 
@@ -340,28 +340,44 @@ In one transaction after CREATE DATABASE, it revokes CONNECT from PUBLIC and gra
 so in a database that exists (`SetupNewDatabase` in its source).
 """
 
+_OBJECTS_QUERY = """
+SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner,
+       datallowconn AS open, datistemplate AS template, false AS privileged, datconnlimit AS connection_limit,
+       datacl IS NULL OR datacl::text = {restricted_acl} AS default_privileges,
+       (SELECT spcname::text FROM pg_catalog.pg_tablespace AS t WHERE t.oid = dattablespace) AS tablespace,
+       0 AS transaction_id, false AS createdb, false AS replication, ARRAY[]::text[] AS in_roles,
+       false AS has_stale_sessions, false AS has_blocking_sessions, false AS has_dependents,
+       false AS has_maintenance_access, false AS has_password, false AS expired,
+       ARRAY(SELECT pg_catalog.pg_get_userbyid(grantee)::text FROM pg_catalog.aclexplode(datacl)
+               WHERE privilege_type = 'CONNECT' AND grantor = datdba AND grantee <> 0) AS connect_grantees,
+       '' AS comment, '' AS timeline, 0 AS major_version
+  FROM pg_catalog.pg_database
+UNION ALL
+SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, rolsuper OR rolcreaterole OR rolbypassrls, rolconnlimit,
+       false, '', xmin::text::bigint, rolcreatedb, rolreplication,
+       ARRAY(SELECT pg_catalog.pg_get_userbyid(roleid)::text
+               FROM pg_catalog.pg_auth_members WHERE member = pg_authid.oid ORDER BY roleid),
+       NOT rolcanlogin AND EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE usesysid = pg_authid.oid),
+       oid IN (SELECT usesysid FROM {blocking_sessions}),
+       (SELECT true FROM pg_catalog.pg_shdepend WHERE refclassid = pg_authid.tableoid AND refobjid = pg_authid.oid
+          LIMIT 1) IS NOT NULL,
+       oid IN (SELECT grantee FROM pg_catalog.pg_database CROSS JOIN LATERAL pg_catalog.aclexplode(datacl)
+                 WHERE datname = 'postgres' AND privilege_type = 'CONNECT' AND grantor = datdba AND grantee <> datdba),
+       rolpassword IS NOT NULL, coalesce(rolvaliduntil < pg_catalog.now(), false), ARRAY[]::text[],
+       CASE WHEN pg_catalog.starts_with(rolname, {access_prefix})
+            THEN coalesce(pg_catalog.shobj_description(oid, 'pg_authid'), '') ELSE '' END, '', 0
+  FROM pg_catalog.pg_authid
+UNION ALL
+SELECT 'SERVER', '', system_identifier, '', true, false, false, -1, false, '', 0, false, false, ARRAY[]::text[],
+       false, false, false, false, false, false, ARRAY[]::text[], '',
+       pg_catalog.left(pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_lsn()), 8),
+       pg_catalog.current_setting('server_version_num')::int / 10000
+  FROM pg_catalog.pg_control_system()
+"""
+
 OBJECTS_QUERY: Sql = sql(
-    "SELECT 'DATABASE' AS class, datname AS name, oid::bigint, pg_catalog.pg_get_userbyid(datdba) AS owner, "
-    "datallowconn AS open, datistemplate AS template, false AS privileged, datconnlimit AS connection_limit, "
-    "datacl IS NULL OR datacl::text = {restricted_acl} AS default_privileges, "
-    "(SELECT spcname::text FROM pg_catalog.pg_tablespace AS t "
-    "WHERE t.oid = dattablespace) AS tablespace, 0 AS transaction_id, "
-    "false AS createdb, false AS replication, ARRAY[]::text[] AS in_roles, false AS has_stale_sessions, "
-    "false AS has_blocking_sessions, false AS has_dependents, false AS has_maintenance_access "
-    "FROM pg_catalog.pg_database "
-    "UNION ALL SELECT 'ROLE', rolname, oid::bigint, '', rolcanlogin, false, "
-    "rolsuper OR rolcreaterole OR rolbypassrls, rolconnlimit, false, '', xmin::text::bigint, "
-    "rolcreatedb, rolreplication, ARRAY(SELECT pg_catalog.pg_get_userbyid(roleid)::text "
-    "FROM pg_catalog.pg_auth_members WHERE member = pg_authid.oid ORDER BY roleid), "
-    "NOT rolcanlogin AND EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE usesysid = pg_authid.oid), "
-    "oid IN (SELECT usesysid FROM {blocking_sessions}), "
-    "(SELECT true FROM pg_catalog.pg_shdepend WHERE refclassid = pg_authid.tableoid AND refobjid = pg_authid.oid "
-    "LIMIT 1) IS NOT NULL, "
-    "oid IN (SELECT grantee FROM pg_catalog.pg_database CROSS JOIN LATERAL pg_catalog.aclexplode(datacl) "
-    "WHERE datname = 'postgres' AND privilege_type = 'CONNECT' AND grantor = datdba AND grantee <> datdba) "
-    "FROM pg_catalog.pg_authid "
-    "UNION ALL SELECT 'SERVER', '', system_identifier, '', true, false, false, -1, false, '', 0, "
-    "false, false, ARRAY[]::text[], false, false, false, false FROM pg_catalog.pg_control_system()",
+    _OBJECTS_QUERY,
+    access_prefix=literal(ACCESS_ROLE_PREFIX),
     blocking_sessions=BLOCKING_SESSIONS,
     restricted_acl=literal(_RESTRICTED_ACL),
 )
@@ -390,6 +406,11 @@ class CatalogObject:
         has_blocking_sessions: True if a role has one of the `BLOCKING_SESSIONS`.
         has_dependents: True if a role owns an object or has a privilege, in any database.
         has_maintenance_access: True if a role has a grant of CONNECT on the database postgres.
+        expired: True if the VALID UNTIL of a role has passed.
+        connect_grantees: The roles to which the owner of a database has granted CONNECT.
+        comment: The comment of an access role. Empty for all others.
+        timeline: The timeline of the server, which a failover or a restore changes.
+        major_version: The major version of the server.
     """
 
     oid: int
@@ -408,6 +429,12 @@ class CatalogObject:
     has_blocking_sessions: bool = False
     has_dependents: bool = field(default=False, compare=False)
     has_maintenance_access: bool = False
+    has_password: bool = False
+    expired: bool = False
+    connect_grantees: Sequence[str] = field(default_factory=list)
+    comment: str = ""
+    timeline: str = ""
+    major_version: int = 0
 
     @property
     def attributes(self) -> RoleAttributes:

@@ -6,7 +6,10 @@ copy could then run as a role of the template, and that role could not be droppe
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from freehold.base.sql import Sql, escape_string_literal, keywords, sql
+from freehold.postgres.sql.object_grants import name_array
 
 # REASSIGN OWNED also moves the databases and tablespaces of a role. They are returned in the same transaction, and the
 # intermediate role keeps their privileges from being merged with those of the new owner. DROP OWNED is not used,
@@ -21,6 +24,7 @@ DECLARE
   this_database oid := (SELECT oid FROM pg_database WHERE datname = current_database());
   former oid[] := ARRAY(
     SELECT oid FROM pg_roles WHERE NOT rolsuper AND rolname <> new_owner
+      AND rolname <> ALL (current_setting('freehold.successors')::name[])
       AND oid IN (SELECT refobjid FROM pg_shdepend WHERE dbid = this_database AND refclassid = 'pg_authid'::regclass));
   former_role regrole;
   item record;
@@ -56,6 +60,17 @@ BEGIN
   END LOOP;
 
   FOR item IN
+    SELECT polname, polrelid::regclass AS relation,
+           ARRAY(SELECT unnest(polroles) EXCEPT SELECT unnest(former))::regrole[] AS remaining
+      FROM pg_policy WHERE polroles && former
+  LOOP
+    IF cardinality(item.remaining) = 0 THEN
+      EXECUTE format('DROP POLICY %I ON %s', item.polname, item.relation);
+    ELSE
+      EXECUTE format('ALTER POLICY %I ON %s TO %s', item.polname, item.relation, array_to_string(item.remaining, ', '));
+    END IF;
+  END LOOP;
+  FOR item IN
     SELECT type, defaclrole::regrole AS creator, defaclnamespace = 0 AND defaclrole = ANY (former) AS reset,
            coalesce('IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace, '') AS scope,
            CASE WHEN defaclrole = ANY (former) THEN 'PUBLIC, ' ELSE '' END || array_to_string(ARRAY(
@@ -78,14 +93,18 @@ END
 $$"""
 
 
-def reassign_contents_statements(owner: str) -> tuple[Sql, ...]:
+def reassign_contents_statements(owner: str, successors: Iterable[str] = ()) -> tuple[Sql, ...]:
     """Return the idempotent statements that give `owner` all objects and revoke the privileges of other roles.
 
+    The `successors` keep their privileges. A policy that applies only to other roles is dropped.
     Run them in one transaction in the copy, before any role can connect to it. They change no other database,
     and fail if the owner of an object also owns a subscription.
     """
-    # The name is passed as a setting, because it could end the quoted body of the DO statement.
+    # The names are passed as settings, because they could end the quoted body of the DO statement.
     setting = sql(
-        "SELECT pg_catalog.set_config('freehold.new_owner', {owner}, true)", owner=escape_string_literal(owner)
+        "SELECT pg_catalog.set_config('freehold.new_owner', {owner}, true), "
+        "pg_catalog.set_config('freehold.successors', {successors}::text, true)",
+        owner=escape_string_literal(owner),
+        successors=name_array(successors),
     )
     return setting, keywords(_REASSIGN_CONTENTS)

@@ -109,6 +109,21 @@ SELECT format('REASSIGN OWNED BY %I TO %I', {role}, {successor})
 """
 
 
+_POLICIES_QUERY = """
+SELECT format('ALTER POLICY %I ON %s TO %s, %I', polname, polrelid::regclass,
+              array_to_string(polroles::regrole[], ', '), {role})
+  FROM pg_policy WHERE (SELECT oid FROM pg_roles WHERE rolname = {source}) = ANY (polroles)
+"""
+
+# Copied objects keep their OIDs, which were assigned before that of the copy.
+_NEW_SCHEMAS_QUERY = """
+SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, {role})
+  FROM pg_namespace AS n, pg_database AS d
+  WHERE datname = current_database() AND nspname = ANY ({schemas}) AND n.oid > d.oid
+    AND NOT EXISTS (SELECT FROM pg_class WHERE relnamespace = n.oid AND oid < d.oid)
+"""
+
+
 def grant_existing_statement(
     role: str, privileges: Mapping[PrivilegeScope, Collection[str]], schemas: Iterable[str], owners: Iterable[str]
 ) -> Sql:
@@ -121,13 +136,13 @@ def grant_existing_statement(
     query = sql(
         _GRANTS_QUERY,
         role=escape_string_literal(role),
-        schemas=_name_array(schemas),
-        owners=_name_array(owners),
+        schemas=name_array(schemas),
+        owners=name_array(owners),
         on_schemas=lists[PrivilegeScope.FUTURE_SCHEMAS],
         on_tables=lists[PrivilegeScope.FUTURE_TABLES],
         on_sequences=lists[PrivilegeScope.FUTURE_SEQUENCES],
     )
-    return _run_generated_statements("grant the existing objects to a new role", query)
+    return run_generated_statements("grant the existing objects to a new role", query)
 
 
 def copy_grants_statement(
@@ -147,22 +162,34 @@ def copy_grants_statement(
         _COPIES_QUERY,
         role=escape_string_literal(role),
         source=escape_string_literal(source),
-        standard=_name_array(standard),
+        standard=name_array(standard),
         other_grants=boolean(other_grants),
     )
-    return _run_generated_statements("copy the privileges of another role to a new role", query)
+    return run_generated_statements("copy the privileges of another role to a new role", query)
+
+
+def copy_policies_statement(role: str, source: str) -> Sql:
+    """Return the statement that applies the row security policies of `source` to a role too."""
+    query = sql(_POLICIES_QUERY, role=escape_string_literal(role), source=escape_string_literal(source))
+    return run_generated_statements("apply the policies of another role to a new role", query)
+
+
+def grant_new_schemas_statement(role: str, schemas: Iterable[str]) -> Sql:
+    """Return the statement that lets a role use those of a copy's declared `schemas` that its template lacks."""
+    query = sql(_NEW_SCHEMAS_QUERY, role=escape_string_literal(role), schemas=name_array(schemas))
+    return run_generated_statements("grant the new schemas of a copy", query)
 
 
 def move_large_objects_statement(role: str, successor: str) -> Sql:
     """Return the statement that gives `successor` the large objects of a role, unless it also owns other objects."""
     query = sql(_LARGE_OBJECTS_QUERY, role=escape_string_literal(role), successor=escape_string_literal(successor))
-    return _run_generated_statements("give the large objects of a role to its successor", query)
+    return run_generated_statements("give the large objects of a role to its successor", query)
 
 
 def revoke_writes_statement(role: str) -> Sql:
     """Return the statement that revokes the `PRIVILEGES_BEYOND_READING` of the read-only role."""
     query = sql(_REVOKES_QUERY, role=escape_string_literal(role), privileges=PRIVILEGES_BEYOND_READING)
-    return _run_generated_statements("revoke the write privileges of the read-only role", query)
+    return run_generated_statements("revoke the write privileges of the read-only role", query)
 
 
 def summarize_statements(statements: Iterable[Sql]) -> str:
@@ -170,11 +197,13 @@ def summarize_statements(statements: Iterable[Sql]) -> str:
     return "; ".join(str(statement).partition("\n")[0] for statement in statements)
 
 
-def _name_array(names: Iterable[str]) -> Sql:
+def name_array(names: Iterable[str]) -> Sql:
+    """Return an array literal of names, which may be empty."""
     return sql("ARRAY[{names}]::name[]", names=join(map(escape_string_literal, names), ", "))
 
 
-def _run_generated_statements(purpose: str, query: Sql) -> Sql:
+def run_generated_statements(purpose: str, query: Sql) -> Sql:
+    """Return the DO block that runs each row of a query as a statement. `purpose` is its first line."""
     body = sql("DECLARE command text; BEGIN FOR command IN {query} LOOP EXECUTE command; END LOOP; END", query=query)
     # A name could end a dollar-quoted body.
     return sql("DO /* {purpose} */\n{body}", purpose=keywords(purpose), body=escape_string_literal(body.text))

@@ -30,7 +30,9 @@ from freehold.postgres.sql.catalog import (
 )
 from freehold.postgres.sql.object_grants import (
     copy_grants_statement,
+    copy_policies_statement,
     grant_existing_statement,
+    grant_new_schemas_statement,
     move_large_objects_statement,
     revoke_writes_statement,
 )
@@ -75,6 +77,8 @@ class DatabaseAccess:
         replaced_roles: Those of the `former_roles` that were the owner, read-write or read-only role.
         adopted: True unless Freehold created the database. Its undeclared schemas may be private, so a new role does
             not get those that already exist.
+        locked_out: The roles whose CONNECT was revoked with SQL.
+        dropped: The roles that were dropped with SQL.
     """
 
     database: str
@@ -87,6 +91,8 @@ class DatabaseAccess:
     former_roles: tuple[str, ...] = ()
     replaced_roles: tuple[str, ...] = ()
     adopted: bool = False
+    locked_out: frozenset[str] = frozenset()
+    dropped: frozenset[str] = frozenset()
 
     @classmethod
     def from_entry(
@@ -156,6 +162,19 @@ class DatabaseAccess:
             if role in successors:
                 yield self._first_grant(role, catalog)
 
+    def succession_statements(self, catalog: Catalog, template: DatabaseDefinition) -> Iterator[Sql]:
+        """Yield the statements that give the roles of a new copy the privileges of the template's, as after a rename.
+
+        A column that the template hides from its read-only role then stays hidden in the copy.
+        """
+        for role, predecessor in ((self.rw, template.rw_role), (self.ro, template.ro_role)):
+            if role in self._defaults and predecessor and not catalog.has_default_privileges(role):
+                for rule in self._default_rules(role, (self.admin,), catalog):
+                    yield from rule.statements(self.database, catalog)
+                yield copy_grants_statement(role, self._defaults[role], predecessor, other_grants=True)
+                yield grant_new_schemas_statement(role, self.schemas)
+        yield copy_policies_statement(self.admin, template.admin_role)
+
     def unsafe_access(self, catalog: Catalog) -> Iterator[str]:
         """Describe the writes of the read-only role that `corrective_statements` cannot revoke."""
         if self.ro:
@@ -165,33 +184,50 @@ class DatabaseAccess:
 
     @property
     def _defaults(self) -> dict[str, _DefaultPrivileges]:
-        return {self.rw: _READ_WRITE_DEFAULTS} | ({self.ro: _READ_ONLY_DEFAULTS} if self.ro else {})
+        declared = {self.rw: _READ_WRITE_DEFAULTS} | ({self.ro: _READ_ONLY_DEFAULTS} if self.ro else {})
+        return {role: defaults for role, defaults in declared.items() if role not in self.dropped}
 
     def _rules(self, catalog: Catalog) -> Iterator[_PrivilegeRule]:
         yield from _public_rules(self.schemas)
-        for role in (self.admin, self.rw, *self.additional):
-            yield _PrivilegeRule(_DATABASE, role, _CONNECT)
-        if self.ro:
-            yield _PrivilegeRule(_DATABASE, self.ro, _CONNECT, allowed=_CONNECT | {"TEMPORARY"})
+        yield from self._connect_rules(catalog)
         if catalog.has_role(METRICS_ROLE):
             yield _PrivilegeRule(_DATABASE, METRICS_ROLE, _CONNECT)
         # Before PostgreSQL 15, public belongs to the superuser. Upgraded databases keep that setup.
         if catalog.schema_owner("public") not in (self.admin, _DATABASE_OWNER):
             yield _PrivilegeRule(_PUBLIC_SCHEMA, self.admin, _USAGE | {"CREATE"})
         for role in self._defaults:
-            yield from self._default_rules(role, (self.admin, *self.admin_members), catalog)
-        if self._covers_large_objects(catalog):
-            # Unlike tables, large objects are also created by the application.
-            target = PrivilegeTarget(PrivilegeScope.FUTURE_LARGE_OBJECTS, creator=self.rw)
-            yield _PrivilegeRule(target, self.admin, _READ_WRITE_DEFAULTS[target.scope])
-            if self.ro:
-                yield _PrivilegeRule(target, self.ro, _SELECT)
+            if self.rw not in self.dropped or catalog.has_default_privileges(role):
+                yield from self._default_rules(role, (self.admin, *self.admin_members), catalog)
+        for creator in self.additional:
+            if creator not in self.admin_members:
+                yield from self._former_member_rules(creator, catalog)
+
+    def _connect_rules(self, catalog: Catalog) -> Iterator[_PrivilegeRule]:
+        """Yield the rule for each role's privileges on the database. A restore can bring a revoked CONNECT back."""
+        for role in filter(None, (self.admin, self.rw, *self.additional, self.ro)):
+            allowed = _CONNECT | {"TEMPORARY"} if role == self.ro else catalog.privileges(_DATABASE, role) | _CONNECT
+            if role in self.locked_out:
+                yield _PrivilegeRule(_DATABASE, role, _NO_PRIVILEGES, allowed - _CONNECT)
+            elif role not in self.dropped:
+                yield _PrivilegeRule(_DATABASE, role, _CONNECT, allowed)
+
+    def _former_member_rules(self, creator: str, catalog: Catalog) -> Iterator[_PrivilegeRule]:
+        """Yield the rules that remove the default privileges that a role got as a member of the owner role.
+
+        Its later tables are private. A role that shares its tables on purpose has fewer default privileges than ours.
+        """
+        for role, defaults in self._defaults.items():
+            targets = {scope: PrivilegeTarget(scope, creator=creator) for scope in defaults}
+            required = defaults.keys() - {PrivilegeScope.FUTURE_LARGE_OBJECTS}
+            if all(catalog.privileges(targets[scope], role) == defaults[scope] for scope in required):
+                for target in targets.values():
+                    yield _PrivilegeRule(target, role, _NO_PRIVILEGES, allowed=_NO_PRIVILEGES)
 
     def _default_rules(self, role: str, creators: Collection[str], catalog: Catalog) -> Iterator[_PrivilegeRule]:
         defaults = dict(self._defaults[role])
         if not self._covers_large_objects(catalog):
             del defaults[PrivilegeScope.FUTURE_LARGE_OBJECTS]
-        for creator in creators:
+        for creator in (creator for creator in creators if creator not in self.dropped):
             for scope, privileges in defaults.items():
                 yield _PrivilegeRule(PrivilegeTarget(scope, creator=creator), role, privileges)
 
@@ -205,6 +241,9 @@ class DatabaseAccess:
         return catalog.supports_large_object_defaults and (bool(is_set) or not catalog.has_default_privileges(source))
 
     def _new_roles(self, catalog: Catalog) -> list[str]:
+        """Return the roles that lack their first grant. Without the read-write role, hidden objects are not known."""
+        if self.rw in self.dropped:
+            return []
         return [role for role in self._defaults if not catalog.has_default_privileges(role)]
 
     def _predecessor(self, role: str, catalog: Catalog) -> str | None:
@@ -231,16 +270,15 @@ class DatabaseAccess:
         return grant_existing_statement(role, defaults, ("public", *self.schemas), owners)
 
 
-def undeclared_access(catalog: Catalog, objects: CatalogObjects, roles: Collection[str]) -> Iterator[tuple[str, str]]:
-    """Yield each role other than a database's `roles` that has access to it, with a description. It can be `PUBLIC`.
-
-    Privileges inside the database give a role nothing without CONNECT or a membership.
-    """
-    for grantee in catalog.connect_grantees().difference(roles):
-        yield grantee, f"{grantee or 'PUBLIC'} has CONNECT on the database"
+def access_of_others(
+    catalog: Catalog, objects: CatalogObjects, roles: Collection[str], others: Collection[str]
+) -> Iterator[str]:
+    """Describe the CONNECT of PUBLIC and of `others` on a database, and their memberships in its `roles`."""
+    for grantee in catalog.connect_grantees().intersection({PUBLIC, *others}):
+        yield f"{grantee or 'PUBLIC'} has CONNECT on the database"
     for (_, name), observed in objects.items():
-        if name not in roles and not observed.privileged:
-            yield from ((name, f"{name} is a member of {role}") for role in observed.in_roles if role in roles)
+        if name in others:
+            yield from (f"{name} is a member of {role}" for role in observed.in_roles if role in roles)
 
 
 MAINTENANCE_DATABASE = "postgres"

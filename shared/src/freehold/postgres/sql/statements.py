@@ -20,6 +20,7 @@ from freehold.claims.model import Retention
 from freehold.postgres.api.cluster import CredentialSweep, ManagedRolesStatus, RoleOwner
 from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.sql.catalog import BLOCKING_SESSIONS, CNPG_ROLES
+from freehold.postgres.sql.object_grants import name_array, run_generated_statements
 
 
 def should_retain(policy: str | None) -> bool:
@@ -59,6 +60,39 @@ def login_statement(role: str, *, allowed: bool) -> Sql:
     return sql.sql("ALTER ROLE {role} WITH NOLOGIN", role=identifier(role))
 
 
+def remove_password_statement(role: str) -> Sql:
+    """Return the statement after which no password is accepted for a role."""
+    return sql.sql("ALTER ROLE {role} WITH PASSWORD NULL", role=identifier(role))
+
+
+def build_verifier_query(role: str, transaction_id: int) -> Sql:
+    """Build the query for the hash of a role's password. It has no row if the role changed after that transaction."""
+    return sql.sql(
+        "SELECT rolpassword FROM pg_catalog.pg_authid WHERE rolname = {role} AND xmin::text::bigint = {transaction}",
+        role=sql.escape_string_literal(role),
+        transaction=sql.number(transaction_id),
+    )
+
+
+# Before PostgreSQL 16, the grantor may have been dropped, and a membership has only one.
+_MEMBERSHIPS_QUERY = """
+SELECT format('REVOKE %s FROM %I %s CASCADE', roleid::regrole, {role}, 'GRANTED BY ' || quote_ident(grantor_name))
+  FROM (SELECT roleid, g.rolname AS grantor_name, row_number() OVER (PARTITION BY roleid ORDER BY grantor) AS position
+          FROM pg_auth_members LEFT JOIN pg_roles AS g ON g.oid = grantor
+          WHERE member = (SELECT oid FROM pg_roles WHERE rolname = {role})) AS memberships
+  WHERE position > 1 OR pg_get_userbyid(roleid) <> ALL ({kept})
+"""
+
+
+def revoke_memberships_statement(role: str, kept: Iterable[str]) -> Sql:
+    """Return the statement that revokes a role's memberships, from every grantor, apart from one in each of `kept`.
+
+    CloudNativePG revokes only the grants of the superuser, and never finishes while another grantor's remains.
+    """
+    query = sql.sql(_MEMBERSHIPS_QUERY, role=sql.escape_string_literal(role), kept=name_array(sorted(kept)))
+    return run_generated_statements("revoke the undeclared memberships of a role", query)
+
+
 def drop_role_statement(role: str) -> Sql:
     """Return the DROP ROLE statement. It fails while any object depends on the role."""
     return sql.sql("DROP ROLE {role}", role=identifier(role))
@@ -72,18 +106,22 @@ def terminate_sessions_statement(roles: Iterable[str]) -> Sql:
     )
 
 
-def terminate_by_oid_statement(role_oids: Iterable[int], database_oids: Iterable[int]) -> Sql:
+def terminate_by_oid_statement(
+    role_oids: Iterable[int] = (), database_oids: Iterable[int] = (), pairs: Iterable[str] = ()
+) -> Sql:
     """Return the statement that ends sessions on one instance.
 
     It ends all sessions of these roles, even if they were dropped, and those in these databases that lack CONNECT.
+    Each of the `pairs` has the OIDs of a role and of a database, as ROLE/DATABASE, and ends that role's sessions there.
     """
     return sql.sql(
         "SELECT pg_catalog.pg_terminate_backend(pid, 1000) FROM pg_catalog.pg_stat_activity "
-        "WHERE usesysid = ANY (ARRAY[{roles}]::oid[]) "
+        "WHERE usesysid = ANY (ARRAY[{roles}]::oid[]) OR usesysid || '/' || datid = ANY ({pairs}) "
         "OR datid = ANY (ARRAY[{databases}]::oid[]) "
         "AND NOT pg_catalog.has_database_privilege(usesysid, datid, 'CONNECT')",
         roles=sql.join(map(sql.number, role_oids), ", "),
         databases=sql.join(map(sql.number, database_oids), ", "),
+        pairs=name_array(pairs),
     )
 
 
@@ -164,4 +202,4 @@ def _iter_sweep_statements(roles: Iterable[LoginRole]) -> Iterator[Sql]:
         if each.role not in CNPG_ROLES:
             yield sql.sql("ALTER ROLE {role} WITH NOLOGIN PASSWORD NULL", role=identifier(each.role))
         elif each.has_password:
-            yield sql.sql("ALTER ROLE {role} WITH PASSWORD NULL", role=identifier(each.role))
+            yield remove_password_statement(each.role)

@@ -267,6 +267,7 @@ nav:
           - reference/kinds/postgrescluster.md
           - reference/kinds/postgresclusterclass.md
           - reference/kinds/postgresdatabase.md
+          - reference/kinds/postgresrole.md
       - "Providers and claims":
           - reference/kinds/claim.md
           - reference/kinds/providerconfig.md

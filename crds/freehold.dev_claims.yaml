@@ -879,6 +879,34 @@ spec:
                     required:
                     - uid
                     type: object
+                  lockouts:
+                    items:
+                      description: Access to a database or role that was taken away with SQL, and that Freehold does not restore.
+                      properties:
+                        change:
+                          description: 'The change: NoLogin, ConnectionLimit, ValidUntil, Connect, Membership, PasswordRemoved,
+                            PasswordChanged, Dropped or AllowConnections.'
+                          type: string
+                        target:
+                          type: string
+                          description: The database of a revoked CONNECT, or the role of a revoked membership.
+                        time:
+                          description: Time at which the change was found, on the API server's clock.
+                          format: date-time
+                          type: string
+                        id:
+                          description: Random value by which a token names this lock-out, and no later one.
+                          type: string
+                        passwordHash:
+                          type: string
+                          description: Short, salted hash of the password that must not return.
+                      required:
+                      - change
+                      - time
+                      - id
+                      type: object
+                    type: array
+                    description: The lock-outs that are kept. They outlast the proof, so that a restore does not end them.
                 type: object
               pointer:
                 description: Set on the old name of a renamed object. It reserves that name until all claims that lie inside

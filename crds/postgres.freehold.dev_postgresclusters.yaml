@@ -469,9 +469,9 @@ spec:
                   type: string
                 maxItems: 1000
                 type: array
-                description: Other namespaces whose PostgresDatabases may use this cluster. "*" allows all namespaces. Removing
-                  a namespace disables the logins of its databases, including retained ones, and retains their data even if
-                  they are deleted.
+                description: Other namespaces whose PostgresDatabases and PostgresRoles may use this cluster. "*" allows all
+                  namespaces. Removing a namespace disables its logins, also those of retained databases, and retains its
+                  databases even if they are deleted.
               allowedExtensions:
                 items:
                   maxLength: 63
@@ -530,7 +530,53 @@ spec:
                 type: array
                 description: Features that PostgresDatabases may use in roles. createdb and replication apply only to this
                   namespace. Removing an entry revokes the attribute or the memberships, but keeps existing additional roles.
-                  By default none is allowed.
+                  PostgresRoles need additionalRoles, and lose their access without it. By default none is allowed.
+              privilegedRoles:
+                items:
+                  description: A PostgresRole that may have privileges on the whole server.
+                  properties:
+                    namespace:
+                      description: Namespace of the PostgresRole.
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                    name:
+                      description: Name of its role in PostgreSQL.
+                      maxLength: 63
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must have 1 to 63 printable ASCII characters
+                        rule: self.matches(r'^[ -~]+$')
+                    replication:
+                      description: Allows REPLICATION. The role can then keep WAL with a slot until the disk is full. Defaults
+                        to false.
+                      type: boolean
+                    monitor:
+                      description: Allows the membership in pg_monitor. The role can then read the queries of all tenants.
+                        Defaults to false.
+                      type: boolean
+                  required:
+                  - namespace
+                  - name
+                  type: object
+                maxItems: 100
+                type: array
+                description: The PostgresRoles that may have replication or monitor. Removing an entry revokes them.
+                x-kubernetes-list-map-keys:
+                - namespace
+                - name
+                x-kubernetes-list-type: map
+              acceptedRoles:
+                items:
+                  maxLength: 63
+                  type: string
+                  x-kubernetes-validations:
+                  - message: must have 1 to 63 printable ASCII characters
+                    rule: self.matches(r'^[ -~]+$')
+                maxItems: 100
+                type: array
+                description: Roles that you manage yourself, such as that of the DBAs. Each database reports the access of
+                  these roles and their members as AcceptedAccess, which has no alert.
               hibernated:
                 description: Stops all instances and keeps their volumes. Defaults to false.
                 type: boolean
@@ -799,16 +845,19 @@ spec:
                     type: object
                     description: The PostgresDatabase that owns each role, keyed by role name.
                     additionalProperties:
-                      description: The PostgresDatabase that owns a role.
+                      description: The PostgresDatabase or PostgresRole that owns a role.
                       properties:
+                        kind:
+                          type: string
+                          description: Kind of the resource. Unset for a PostgresDatabase.
                         namespace:
-                          description: Namespace of the PostgresDatabase.
+                          description: Namespace of the resource.
                           type: string
                         name:
-                          description: Name of the PostgresDatabase.
+                          description: Name of the resource.
                           type: string
                         uid:
-                          description: UID of the PostgresDatabase.
+                          description: UID of the resource.
                           type: string
                       required:
                       - namespace
@@ -826,14 +875,17 @@ spec:
                         claimedBy:
                           description: The PostgresDatabase that owns the role.
                           properties:
+                            kind:
+                              type: string
+                              description: Kind of the resource. Unset for a PostgresDatabase.
                             namespace:
-                              description: Namespace of the PostgresDatabase.
+                              description: Namespace of the resource.
                               type: string
                             name:
-                              description: Name of the PostgresDatabase.
+                              description: Name of the resource.
                               type: string
                             uid:
-                              description: UID of the PostgresDatabase.
+                              description: UID of the resource.
                               type: string
                           required:
                           - namespace
@@ -844,14 +896,17 @@ spec:
                         attemptedBy:
                           description: The PostgresDatabase that requested the role.
                           properties:
+                            kind:
+                              type: string
+                              description: Kind of the resource. Unset for a PostgresDatabase.
                             namespace:
-                              description: Namespace of the PostgresDatabase.
+                              description: Namespace of the resource.
                               type: string
                             name:
-                              description: Name of the PostgresDatabase.
+                              description: Name of the resource.
                               type: string
                             uid:
-                              description: UID of the PostgresDatabase.
+                              description: UID of the resource.
                               type: string
                           required:
                           - namespace
@@ -906,6 +961,12 @@ spec:
                         format: int64
                       type: array
                       description: OIDs of the databases in which the sessions of roles without CONNECT end too.
+                    roleDatabaseOids:
+                      items:
+                        type: string
+                      type: array
+                      description: The OIDs of a role and a database, as ROLE/DATABASE, for each role whose sessions end only
+                        in that database.
                     walPosition:
                       type: string
                       description: Position in the WAL up to which the standby accepts the earlier logins. Unset until it

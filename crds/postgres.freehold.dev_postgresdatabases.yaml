@@ -68,8 +68,8 @@ spec:
               Secrets and a ConfigMap with connection details.
             properties:
               clusterRef:
-                description: The PostgresCluster that hosts the databases. A cluster in another namespace must list this namespace
-                  in allowedNamespaces. Immutable.
+                description: The PostgresCluster. One in another namespace must list this namespace in allowedNamespaces.
+                  Immutable.
                 properties:
                   name:
                     description: Name of the resource.
@@ -482,6 +482,10 @@ spec:
                             x-kubernetes-validations:
                             - message: must have 1 to 63 printable ASCII characters
                               rule: self.matches(r'^[ -~]+$')
+                          disabled:
+                            description: Takes LOGIN from the role and ends its sessions, also while the resource is paused.
+                              Its members keep theirs. Defaults to false.
+                            type: boolean
                           connectionLimit:
                             maximum: 2147483647
                             minimum: 1
@@ -567,6 +571,37 @@ spec:
                         additional roles.
                       x-kubernetes-list-map-keys:
                       - name
+                      x-kubernetes-list-type: map
+                    allowedAccess:
+                      items:
+                        description: The access to a database that the PostgresRoles of one namespace may have.
+                        properties:
+                          namespace:
+                            description: Namespace of the PostgresRoles.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          level:
+                            description: Highest level that they may have. Write includes Read.
+                            enum:
+                            - Read
+                            - Write
+                            type: string
+                          replication:
+                            description: Also admits those with replication, which can read hidden tables and columns. Defaults
+                              to false.
+                            type: boolean
+                        required:
+                        - namespace
+                        - level
+                        type: object
+                      maxItems: 100
+                      type: array
+                      description: Namespaces whose PostgresRoles may use the database. Those of this namespace need an entry
+                        only for replication. Removing an entry ends their access and their sessions, also while this resource
+                        is paused.
+                      x-kubernetes-list-map-keys:
+                      - namespace
                       x-kubernetes-list-type: map
                     parameters:
                       maxProperties: 20
@@ -754,6 +789,87 @@ spec:
                 format: date-time
                 type: string
                 description: Time at which the resource last started provisioning or left the Ready phase.
+              notices:
+                items:
+                  description: A fact about the resource that does not affect its readiness.
+                  properties:
+                    reason:
+                      description: Machine-readable reason. A resource has at most one notice for each reason.
+                      type: string
+                    message:
+                      description: Human-readable details.
+                      type: string
+                  required:
+                  - reason
+                  - message
+                  type: object
+                type: array
+                description: Facts that do not affect the readiness of the resource. The Notice condition repeats them.
+              lockouts:
+                items:
+                  type: string
+                type: array
+                description: The roles and databases with a lock-out that is kept. The notice LockoutKept has the details.
+              keptLockouts:
+                items:
+                  description: A copy of a lock-out in a claim, for those who cannot read claims.
+                  properties:
+                    object:
+                      description: The role or database, as ROLE/name or DATABASE/name.
+                      type: string
+                    change:
+                      description: The change that was made with SQL, such as NoLogin.
+                      type: string
+                    target:
+                      type: string
+                      description: The database of a revoked CONNECT, or the role of a revoked membership.
+                    id:
+                      description: The value by which a token names the lock-out.
+                      type: string
+                  required:
+                  - object
+                  - change
+                  - id
+                  type: object
+                  x-kubernetes-map-type: atomic
+                type: array
+                description: Each of those lock-outs.
+              applied:
+                type: object
+                description: The access of each role and database as it was last seen applied, from which lock-outs are recognized.
+                x-kubernetes-map-type: atomic
+                additionalProperties:
+                  description: The access of a role or database as Freehold last saw it applied. The loss of a part of it
+                    is a lock-out.
+                  properties:
+                    timeline:
+                      description: Identifies the server and its timeline. A restore, a failover or a major upgrade changes
+                        it.
+                      type: string
+                    oid:
+                      description: OID of the role or database.
+                      type: integer
+                      format: int64
+                    open:
+                      type: boolean
+                      description: True if the role could log in, or the database accepted connections.
+                    passwordVersion:
+                      type: string
+                      description: The resourceVersion of the Secret whose password the role had.
+                    inRoles:
+                      type: object
+                      description: The OID of each role whose member it was.
+                      additionalProperties:
+                        type: integer
+                        format: int64
+                    connect:
+                      type: string
+                      description: The OID and the owner of the database on which it had CONNECT.
+                  required:
+                  - timeline
+                  - oid
+                  type: object
+                  x-kubernetes-map-type: atomic
               databases:
                 items:
                   description: Observed state of one database.
@@ -883,6 +999,13 @@ spec:
                             type: boolean
                             description: True for an additional role. A former standard role becomes one after its privileges
                               have been revoked.
+                          formerOwner:
+                            type: boolean
+                            description: True if the role has owned the database. Only such a role leaves its views and functions
+                              to the owner role.
+                          disabled:
+                            type: boolean
+                            description: True if the spec disabled the role when it last declared it.
                         required:
                         - name
                         - exists
@@ -903,6 +1026,18 @@ spec:
                         type: string
                       type: array
                       description: Roles that are losing an attribute or a membership. Their sessions are ended afterward.
+                    levels:
+                      type: object
+                      description: The role that has the privileges of the level Read or Write. PostgresRoles get a level
+                        only once it is listed.
+                      additionalProperties:
+                        type: string
+                    members:
+                      items:
+                        type: string
+                      type: array
+                      description: The memberships in the database's roles, as the OIDs of the member and the role. When one
+                        ends, so do the member's sessions in the database.
                     parameters:
                       type: object
                       description: Names of the parameters that Freehold manages, by role. Only these are reset when the spec
@@ -931,22 +1066,6 @@ spec:
                 - name
                 type: object
                 x-kubernetes-map-type: atomic
-              notices:
-                items:
-                  description: A fact about the resource that does not affect its readiness.
-                  properties:
-                    reason:
-                      description: Machine-readable reason. A resource has at most one notice for each reason.
-                      type: string
-                    message:
-                      description: Human-readable details.
-                      type: string
-                  required:
-                  - reason
-                  - message
-                  type: object
-                type: array
-                description: Facts that do not affect the readiness of the resource. The Notice condition repeats them.
             type: object
             default:
               observedGeneration: -1

@@ -6,3 +6,4 @@ spec:
   class: standard
   storage: 100Gi
   clusterDeletionPolicy: Retain
+  allowedRoleOptions: [additionalRoles]

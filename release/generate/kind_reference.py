@@ -15,7 +15,7 @@ from freehold.api.resource import Resource
 from freehold.catalog.all_kinds import CUSTOM_KINDS, DECLARED_KINDS, FAMILY_BY_KIND, chart_component
 from freehold.catalog.crd import previous_field, structural_schema
 from freehold.custom_kind import CustomKind
-from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.model.capabilities import Harm
 from freehold.snowflake.model.kind import Kind
@@ -107,6 +107,9 @@ DESTINATIONS: Mapping[str, Destinations] = MappingProxyType(
         CLUSTER_CLASSES.kind: _CLASS_DESTINATIONS,
         CLUSTERS.kind: _CLUSTER_DESTINATIONS,
         DATABASES.kind: _DATABASE_DESTINATIONS,
+        ROLES.kind: dict.fromkeys(
+            ("name", "disabled", "connectionLimit", "replication", "passwordSecretRef"), _MANAGED_ROLES
+        ),
     }
 )
 """CloudNativePG destinations of the spec fields of each PostgreSQL kind."""

@@ -10,7 +10,7 @@ admission:
   scope: Cluster
 - apiGroups: [postgres.freehold.dev]
   apiVersions: [v1alpha1]
-  resources: [postgresclusters, postgresdatabases]
+  resources: [postgresclusters, postgresdatabases, postgresroles]
   scope: Namespaced
 - apiGroups: [snowflake.freehold.dev]
   apiVersions: [v1alpha1]
@@ -45,7 +45,7 @@ kinds:
     PrimaryConnection, QueueNotificationIntegration, ReplicationGroup, ResourceMonitor, RoleAccess, SAML2Integration, SCIMIntegration,
     SecondaryConnection, SecondaryDatabase, ServiceRoleAssignment, SessionPolicyAttachment, Share, SharedDatabase, StorageIntegrationAWS,
     StorageIntegrationAzure, StorageIntegrationGCS, User, Warehouse, WebhookNotificationIntegration]
-  postgres: [PostgresCluster, PostgresClusterClass, PostgresDatabase]
+  postgres: [PostgresCluster, PostgresClusterClass, PostgresDatabase, PostgresRole]
   schema: [AggregationPolicy, AggregationPolicyApplication, Alert, AuthenticationPolicy, CortexAgent, CortexSearchService,
     DataMetricFunction, DataMetricFunctionAttachment, DynamicTable, EventTable, ExternalFunction, ExternalStage, ExternalTable,
     FieldExport, FileFormat, FunctionJava, FunctionJavascript, FunctionPython, FunctionSQL, FunctionScala, GitRepository,
@@ -61,7 +61,7 @@ webhook:
   resources: [fieldexports]
   verbs: [get]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [get]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,
@@ -96,7 +96,7 @@ account:
   resources: [fieldexports]
   verbs: [get, list, watch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,
@@ -172,16 +172,16 @@ account:
     notebooks.snowflake.freehold.dev, oauthintegrationforcustomclients.snowflake.freehold.dev, oauthintegrationforpartnerapplications.snowflake.freehold.dev,
     passwordpolicies.snowflake.freehold.dev, passwordpolicyattachments.snowflake.freehold.dev, pipes.snowflake.freehold.dev,
     postgresclusterclasses.postgres.freehold.dev, postgresclusters.postgres.freehold.dev, postgresdatabases.postgres.freehold.dev,
-    primaryconnections.snowflake.freehold.dev, procedurejavas.snowflake.freehold.dev, procedurejavascripts.snowflake.freehold.dev,
-    procedurepythons.snowflake.freehold.dev, procedurescalas.snowflake.freehold.dev, proceduresqls.snowflake.freehold.dev,
-    programmaticaccesstokens.snowflake.freehold.dev, projectionpolicies.snowflake.freehold.dev, projectionpolicyapplications.snowflake.freehold.dev,
-    providerconfigs.snowflake.freehold.dev, queuenotificationintegrations.snowflake.freehold.dev, replicationgroups.snowflake.freehold.dev,
-    resourcemonitors.snowflake.freehold.dev, roleaccesses.snowflake.freehold.dev, rowaccesspolicies.snowflake.freehold.dev,
-    rowaccesspolicyapplications.snowflake.freehold.dev, saml2integrations.snowflake.freehold.dev, schemas.snowflake.freehold.dev,
-    scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev, secondarydatabases.snowflake.freehold.dev,
-    secretwithauthorizationcodegrants.snowflake.freehold.dev, secretwithbasicauthentications.snowflake.freehold.dev, secretwithclientcredentials.snowflake.freehold.dev,
-    secretwithgenericstrings.snowflake.freehold.dev, semanticviews.snowflake.freehold.dev, sequences.snowflake.freehold.dev,
-    serviceroleassignments.snowflake.freehold.dev, services.snowflake.freehold.dev, sessionpolicies.snowflake.freehold.dev,
+    postgresroles.postgres.freehold.dev, primaryconnections.snowflake.freehold.dev, procedurejavas.snowflake.freehold.dev,
+    procedurejavascripts.snowflake.freehold.dev, procedurepythons.snowflake.freehold.dev, procedurescalas.snowflake.freehold.dev,
+    proceduresqls.snowflake.freehold.dev, programmaticaccesstokens.snowflake.freehold.dev, projectionpolicies.snowflake.freehold.dev,
+    projectionpolicyapplications.snowflake.freehold.dev, providerconfigs.snowflake.freehold.dev, queuenotificationintegrations.snowflake.freehold.dev,
+    replicationgroups.snowflake.freehold.dev, resourcemonitors.snowflake.freehold.dev, roleaccesses.snowflake.freehold.dev,
+    rowaccesspolicies.snowflake.freehold.dev, rowaccesspolicyapplications.snowflake.freehold.dev, saml2integrations.snowflake.freehold.dev,
+    schemas.snowflake.freehold.dev, scimintegrations.snowflake.freehold.dev, secondaryconnections.snowflake.freehold.dev,
+    secondarydatabases.snowflake.freehold.dev, secretwithauthorizationcodegrants.snowflake.freehold.dev, secretwithbasicauthentications.snowflake.freehold.dev,
+    secretwithclientcredentials.snowflake.freehold.dev, secretwithgenericstrings.snowflake.freehold.dev, semanticviews.snowflake.freehold.dev,
+    sequences.snowflake.freehold.dev, serviceroleassignments.snowflake.freehold.dev, services.snowflake.freehold.dev, sessionpolicies.snowflake.freehold.dev,
     sessionpolicyattachments.snowflake.freehold.dev, shareddatabases.snowflake.freehold.dev, shares.snowflake.freehold.dev,
     sqlstatements.snowflake.freehold.dev, storageintegrationawses.snowflake.freehold.dev, storageintegrationazures.snowflake.freehold.dev,
     storageintegrationgcses.snowflake.freehold.dev, storagelifecyclepolicies.snowflake.freehold.dev, storagelifecyclepolicyapplications.snowflake.freehold.dev,
@@ -196,13 +196,13 @@ account:
   verbs: [get, list, watch, create, update, delete]
 postgres:
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [get, list, watch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [patch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses/status, postgresclusters/status, postgresdatabases/status]
+  resources: [postgresclusterclasses/status, postgresclusters/status, postgresdatabases/status, postgresroles/status]
   verbs: [patch]
 - apiGroups: [postgres.freehold.dev]
   resources: [postgresclusters/finalizers, postgresdatabases/finalizers]
@@ -210,7 +210,7 @@ postgres:
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   resourceNames: [claims.freehold.dev, postgresclusterclasses.postgres.freehold.dev, postgresclusters.postgres.freehold.dev,
-    postgresdatabases.postgres.freehold.dev]
+    postgresdatabases.postgres.freehold.dev, postgresroles.postgres.freehold.dev]
   verbs: [get, list, watch]
 - apiGroups: [freehold.dev]
   resources: [claims]
@@ -334,7 +334,7 @@ view:
   resources: [fieldexports]
   verbs: [get, list, watch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,
@@ -366,7 +366,7 @@ edit:
   resources: [fieldexports]
   verbs: [get, list, watch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,
@@ -397,7 +397,7 @@ edit:
   resources: [fieldexports]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusters, postgresdatabases]
+  resources: [postgresclusters, postgresdatabases, postgresroles]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,
@@ -426,7 +426,7 @@ admin:
   resources: [fieldexports]
   verbs: [get, list, watch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusterclasses, postgresclusters, postgresdatabases]
+  resources: [postgresclusterclasses, postgresclusters, postgresdatabases, postgresroles]
   verbs: [get, list, watch]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,
@@ -457,7 +457,7 @@ admin:
   resources: [fieldexports]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusters, postgresdatabases]
+  resources: [postgresclusters, postgresdatabases, postgresroles]
   verbs: [create, update, patch, delete, deletecollection]
 - apiGroups: [snowflake.freehold.dev]
   resources: [accountparameters, accountroleassignments, accountroles, aggregationpolicies, aggregationpolicyapplications,

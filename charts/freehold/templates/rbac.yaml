@@ -241,7 +241,7 @@ metadata:
     {{- $labels | nindent 4 }}
 rules:
   - apiGroups: [postgres.freehold.dev]
-    resources: [postgresdatabases]
+    resources: [postgresdatabases, postgresroles]
     verbs: [get, list, watch]
 ---
 # Child objects of the PostgreSQL kinds: CloudNativePG and Barman Cloud objects, password Secrets and endpoint

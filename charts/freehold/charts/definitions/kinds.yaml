@@ -283,6 +283,10 @@ PostgresDatabase:
   component: postgres
   family: null
   file: postgres.freehold.dev_postgresdatabases.json
+PostgresRole:
+  component: postgres
+  family: null
+  file: postgres.freehold.dev_postgresroles.json
 PrimaryConnection:
   component: account
   family: replication

@@ -22,12 +22,12 @@ from freehold.postgres.cnpg import adoption, backup_history, desired
 from freehold.telemetry import logs, tracing
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.secrets import SecretCache
+from freehold_controllers.postgres import dependents
 from freehold_controllers.postgres.cluster import cnpg_cluster, restore, steps
 from freehold_controllers.postgres.cluster.context import Provisioner
 from freehold_controllers.postgres.cluster.reconciler import ClusterReconciler
 from freehold_controllers.postgres.cluster_class import ClusterClassReconciler
 from freehold_controllers.postgres.context import PostgresDependencies
-from freehold_controllers.postgres.database import reconciler
 from freehold_controllers.postgres.kopf_watches import KopfWatcher
 from freehold_controllers.postgres.schedule import DatabaseSchedule
 from freehold_controllers.postgres.sql_client import PsycopgClient
@@ -57,7 +57,7 @@ CLOUDNATIVEPG = Provisioner(
         steps.OPERATIONS_STARTED: steps.handle_operations,
     },
     observe=cnpg_cluster.observe_cnpg_cluster,
-    reconcile_databases=reconciler.reconcile_databases,
+    reconcile_databases=dependents.reconcile_dependents,
 )
 
 
@@ -73,7 +73,7 @@ def run(
     log_level: LogLevel = "info",
     log_format: LogFormat = logs.Format.JSON,
 ) -> None:
-    """Reconcile PostgresClusterClasses, PostgresClusters and PostgresDatabases with CloudNativePG and PostgreSQL."""
+    """Reconcile the PostgreSQL kinds with CloudNativePG and PostgreSQL."""
     logs.configure(log_level, log_format)
     settings = options.settings(Domain.POSTGRES, endpoints)
     tune_interpreter()

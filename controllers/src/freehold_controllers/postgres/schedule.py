@@ -2,7 +2,7 @@
 
 The cluster is the only reconcile key, so its role list has one writer. A PostgresDatabase is skipped until its inputs
 change, an object that it tracks changes, or a retry or the resync is due. This state only decides what to skip. It is
-never the basis of a write, and a new process skips nothing.
+never the basis of a write, and a new process skips nothing. A PostgresRole is treated like a PostgresDatabase.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from freehold.kube.objects import Key, Object
-from freehold.postgres.api.common import DATABASES
+from freehold.postgres.api.common import DATABASES, ROLES
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.runtime.watches import ReconcileRequest
 
@@ -110,7 +110,7 @@ class DatabaseSchedule(DependencyTracker):
         """Return the keys to enqueue for a watch event, and make the dependent PostgresDatabases due."""
         requests: list[ReconcileRequest] = []
         for key, priority in super().keys_to_enqueue(before, after):
-            if key.kind != DATABASES.kind:
+            if key.kind not in (DATABASES.kind, ROLES.kind):
                 requests.append((key, priority))
             elif last := self._last.get(key):
                 last.dependency_changed = True
@@ -127,6 +127,11 @@ class DatabaseSchedule(DependencyTracker):
             if (last := self._last.get(key)) and last.cluster == cluster:
                 self.forget(key)
                 del self._last[key]
+
+
+def delay_until(time: datetime, now: datetime) -> timedelta:
+    """Return a delay that the jitter of the work queue does not extend beyond a time. A reconcile then asks again."""
+    return max((time - now) * (1 - _EARLY_FRACTION), _MIN_DELAY)
 
 
 def _is_near(due: datetime, now: datetime, interval: timedelta) -> bool:

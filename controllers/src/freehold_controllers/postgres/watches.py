@@ -23,7 +23,7 @@ from freehold.postgres.api.children import (
     SCHEDULED_BACKUPS,
     controller_of,
 )
-from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES
 from freehold_controllers.common.dependencies import DependencyTracker
 from freehold_controllers.common.metrics import ResourceMetrics
 from freehold_controllers.postgres.metrics import export_backup_metrics
@@ -31,7 +31,7 @@ from freehold_controllers.runtime import watches
 from freehold_controllers.runtime.fair_queue import Priority
 from freehold_controllers.runtime.watches import ReconcileRequest, change_priority
 
-FREEHOLD_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
+FREEHOLD_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES)
 """Freehold's own kinds."""
 
 CHILD_TYPES = (CNPG_CLUSTERS, POOLERS, SCHEDULED_BACKUPS, BACKUPS, CNPG_DATABASES, OBJECT_STORES, SECRETS, CONFIG_MAPS)
@@ -58,7 +58,7 @@ class EventMapper:
         self._tracker = tracker
         self._last_seen: dict[Key, Object] = {}
         self._routes: dict[Key, Key | None] = {}
-        self._metrics = ResourceMetrics(other_reasons={CLUSTER_CLASSES.kind, CLUSTERS.kind, DATABASES.kind})
+        self._metrics = ResourceMetrics(other_reasons={path.kind for path in FREEHOLD_TYPES})
         export_backup_metrics(self._last_seen)
 
     def keys(self) -> set[Key]:
@@ -116,7 +116,7 @@ def reconcile_key(resource_type: ResourceType, obj: Object) -> Key | None:
     namespace, name = obj.namespace, None
     if resource_type in (CLUSTERS, CNPG_CLUSTERS):
         name = obj.name
-    elif resource_type == DATABASES:
+    elif resource_type in (DATABASES, ROLES):
         reference = obj.spec.get("clusterRef") or {}
         namespace, name = reference.get("namespace") or namespace, reference.get("name")
     elif resource_type in _CLUSTER_REFERENCING_TYPES:
@@ -128,17 +128,21 @@ def reconcile_key(resource_type: ResourceType, obj: Object) -> Key | None:
 
 async def list_cluster_databases(kube: KubeClient, cluster: Key) -> list[Object]:
     """List the PostgresDatabases in all namespaces that reference a cluster."""
+    return await _list_dependents(kube, DATABASES, cluster)
+
+
+async def list_cluster_roles(kube: KubeClient, cluster: Key) -> list[Object]:
+    """List the PostgresRoles in all namespaces that reference a cluster."""
+    return await _list_dependents(kube, ROLES, cluster)
+
+
+async def _list_dependents(kube: KubeClient, path: ResourceType, cluster: Key) -> list[Object]:
     selector = f"spec.clusterRef.name={cluster.name}"
     # Field selectors have no OR. The reference is immutable, so the two lists cannot miss a resource.
-    same_namespace = await _list_with_fallback(kube, DATABASES, selector, cluster.namespace)
-    cross_namespace = await _list_with_fallback(
-        kube, DATABASES, f"{selector},spec.clusterRef.namespace={cluster.namespace}"
-    )
-    return list(
-        {
-            each.key: each for each in (*same_namespace, *cross_namespace) if reconcile_key(DATABASES, each) == cluster
-        }.values()
-    )
+    same_namespace = await _list_with_fallback(kube, path, selector, cluster.namespace)
+    cross_namespace = await _list_with_fallback(kube, path, f"{selector},spec.clusterRef.namespace={cluster.namespace}")
+    listed = {each.key: each for each in (*same_namespace, *cross_namespace)}
+    return [each for each in listed.values() if reconcile_key(path, each) == cluster]
 
 
 async def list_class_clusters(kube: KubeClient, class_: str) -> list[Object]:

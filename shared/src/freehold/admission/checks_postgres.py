@@ -21,11 +21,13 @@ from freehold.postgres.api import effective, updates
 from freehold.postgres.api.cluster import PostgresClusterSpec, extension_denial, namespace_denial, role_option_denial
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec, undecided_backups
 from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS
-from freehold.postgres.api.database import PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.api.database import DependentSpec, referenced_cluster
 from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
+from freehold.postgres.api.postgres_role import role_denial, version_denial
+from freehold.postgres.api.versions import major_version
 
 
-def parent_of(spec: PostgresClusterSpec | PostgresDatabaseSpec, namespace: str) -> tuple[ResourceType, ResourceRef]:
+def parent_of(spec: PostgresClusterSpec | DependentSpec, namespace: str) -> tuple[ResourceType, ResourceRef]:
     """Return the type of a resource's parent and the reference to it."""
     if isinstance(spec, PostgresClusterSpec):
         return CLUSTER_CLASSES, ResourceRef(CLUSTER_CLASSES.kind, "", spec.class_, "class")
@@ -177,6 +179,22 @@ async def database_options_allowed(subject: CustomSubject) -> AsyncIterator[Find
         errors = [f"spec.databases[{index}].{denial}" for index, denial in enumerate(denials) if denial]
         if errors:
             yield error(Cause.INVALID, *errors, tolerable=not _adds_claims(subject), reason=reason)
+
+
+async def role_allowed(subject: CustomSubject) -> AsyncIterator[Finding]:
+    """Deny a PostgresRole that its cluster does not allow. The controller checks the consent of each database."""
+    cluster = await _read_parent(subject)
+    if cluster is None:
+        return
+    cluster_spec = cluster.parsed(PostgresClusterSpec)
+    version = cluster.status.get("currentPgVersion") or cluster_spec.postgres_version
+    denials = {
+        "RoleOptionNotAllowed": role_denial(cluster_spec, cluster.key, subject.namespace, subject.spec),
+        "VersionNotSupported": version_denial(major_version(version) if version else None, cluster.key, subject.spec),
+    }
+    for reason, denial in denials.items():
+        if denial:
+            yield error(Cause.INVALID, denial, tolerable=not _adds_claims(subject), reason=reason)
 
 
 def _adds_claims(subject: CustomSubject) -> bool:

@@ -29,7 +29,8 @@ from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec
-from freehold.postgres.api.database import PostgresDatabaseSpec
+from freehold.postgres.api.database import DependentSpec, PostgresDatabaseSpec
+from freehold.postgres.api.postgres_role import PostgresRoleSpec
 from freehold.snowflake.model.kind import Kind
 from freehold.snowflake.model.spec import (
     ClonableSpec,
@@ -111,14 +112,15 @@ REFERENCE_CHECKS: tuple[Check[AsyncIterator[Finding]], ...] = (
     Check(grantees.grantee_namespace_named, GranteeSpec),
     Check(permissions.own_role_spared, RoleSpec),
     # First, so that the state of a cluster is not revealed to a namespace that it rejects.
-    Check(postgres.namespace_allowed, PostgresDatabaseSpec),
+    Check(postgres.namespace_allowed, DependentSpec),
     Check(postgres.class_exists, PostgresClusterSpec),
-    Check(postgres.parent_usable, (PostgresClusterSpec, PostgresDatabaseSpec)),
+    Check(postgres.parent_usable, (PostgresClusterSpec, DependentSpec)),
     Check(postgres.cluster_fits_class, PostgresClusterSpec),
     Check(postgres.cluster_update_allowed, PostgresClusterSpec, update=True),
     Check(postgres.cluster_warnings, PostgresClusterSpec, advisory=True),
     Check(postgres.class_warnings, PostgresClusterClassSpec, advisory=True),
     Check(postgres.database_options_allowed, PostgresDatabaseSpec),
+    Check(postgres.role_allowed, PostgresRoleSpec),
 )
 """Checks that read other resources."""
 

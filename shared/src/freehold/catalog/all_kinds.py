@@ -16,6 +16,7 @@ from freehold.custom_kind import CustomKind
 from freehold.postgres.api.cluster import CLUSTER
 from freehold.postgres.api.cluster_class import CLUSTER_CLASS
 from freehold.postgres.api.database import DATABASE
+from freehold.postgres.api.postgres_role import ROLE
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
@@ -27,7 +28,7 @@ DeclaredKind = Kind | CustomKind
 
 
 CUSTOM_KINDS: Mapping[str, CustomKind] = MappingProxyType(
-    {each.name: each for each in (FIELD_EXPORT, SQL_STATEMENT, CLUSTER_CLASS, CLUSTER, DATABASE)}
+    {each.name: each for each in (FIELD_EXPORT, SQL_STATEMENT, CLUSTER_CLASS, CLUSTER, DATABASE, ROLE)}
 )
 
 DECLARED_KINDS: Mapping[str, DeclaredKind] = MappingProxyType({**KINDS, **CUSTOM_KINDS})

@@ -20,6 +20,7 @@ app = typer.Typer()
         "freehold access table SALES.RAW.ORDERS --connection prod",
         "freehold access role ANALYST -n data -o mermaid",
         "freehold access schema HR.PAY --snapshot snapshot.json",
+        "freehold access postgres kvstore",
     )
 )
 @with_option_groups
@@ -27,14 +28,20 @@ def access(
     subject: Annotated[
         Subject,
         typer.Argument(
-            metavar="role|user|application|table|schema|database",
+            metavar="role|user|application|table|schema|database|postgres",
             case_sensitive=False,
             help="role, user and application show what they can reach. table shows who can read a table or view. "
-            "schema and database show who reaches them, and how many of their tables each can read.",
+            "schema and database show who reaches them, and how many of their tables each can read. postgres shows "
+            "the logins of a PostgreSQL database with their levels, from Kubernetes alone.",
         ),
     ],
     name: Annotated[
-        str, typer.Argument(metavar="NAME", help="Name in Snowflake. Unquoted parts are uppercased, as in SQL.")
+        str,
+        typer.Argument(
+            metavar="NAME",
+            help="Name in Snowflake. Unquoted parts are uppercased, as in SQL. "
+            "For postgres, the exact name of the database.",
+        ),
     ],
     *,
     login: LoginOptions,
@@ -44,10 +51,15 @@ def access(
 
     Each grant is shown with the resource that selects it, and in a repository with its line in platform.yaml and that
     line's commit. For an object, the answer also has all others whom a rule on it would find, such as those who can
-    give themselves access. Views need a warehouse. For Snowflake only.
+    give themselves access. Views need a warehouse.
 
     Exits with 1 if the object is not found or the answer is incomplete.
     """
+    if subject is Subject.POSTGRES:
+        from freehold_cli.commands.access.postgres import show_logins
+
+        show_logins(name, login.context, options)
+        return
     from freehold_cli.commands.access.command import show_access
 
     show_access(subject, name, login, options)

@@ -28,6 +28,7 @@ class Subject(StrEnum):
     TABLE = "table"
     SCHEMA = "schema"
     DATABASE = "database"
+    POSTGRES = "postgres"
 
 
 class AccessFormat(StrEnum):

@@ -22,7 +22,7 @@ async def pause_target(run: Run) -> list[Outcome]:
         dependents = await list_dependents(run.kube, run.target)
         results += await run.wait_for_dependents(dependents, outcomes.judge_provider_pause)
     if run.target.kind == CLUSTERS.kind:
-        typer.echo("This also pauses its PostgresDatabases.")
+        typer.echo("This also pauses its PostgresDatabases and PostgresRoles. No access ends until it is resumed.")
     if run.is_provider_config:
         typer.echo("Meanwhile its resources revoke and disable nothing, and correct no drift.")
     else:

@@ -39,6 +39,7 @@ from freehold_cli.library.planner import pauses, postgres
 from freehold_cli.library.planner.generated_names import deny_changed_names
 from freehold_cli.library.planner.options import PlanOptions
 from freehold_cli.library.planner.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
+from freehold_cli.library.planner.postgres_access import with_postgres_access
 from freehold_cli.library.planner.renamed_manifests import find_replaced, with_replaced
 from freehold_cli.library.planner.request import READING_CLUSTER, PlanRequest, RuleFiles
 from freehold_cli.library.planner.review.unplanned import find_unplanned
@@ -167,6 +168,7 @@ async def plan_request(request: PlanRequest, cluster: KubeClient | None) -> Plan
         resumed = await pauses.resume(resumed_api, request, plan)
         resumed_plan = await _plan_once(resumed_api, resumed, await _read_stored(resumed_api, resumed))
         plan = pauses.with_later_effects(plan, resumed_plan)
+    plan = await with_postgres_access(plan, PlanApi(cluster), request)
     if cluster and request.has_directory and request.base is None and not request.prune:
         known = {*request.pruned, *(leftover.resource for leftover in plan.leftovers)}
         missing = await find_without_manifest(api, stored)
@@ -249,7 +251,11 @@ async def _plan_custom_kinds(
         # The objects of the PostgreSQL kinds are in the cluster, so without one only their specs can be compared.
         compared_kinds = {*UNPLANNED_KINDS, *POSTGRES_KINDS} - {PROVIDER_CONFIG.kind}
     compared = [manifest for manifest in manifests if manifest["kind"] in compared_kinds]
-    entries = [plan_unread_kind(manifest, stored[manifest_key(manifest)]) for manifest in compared]
+    entries = []
+    for manifest in compared:
+        resource = stored[manifest_key(manifest)]
+        entry = postgres.plan_without_cluster(manifest, resource) if manifest["kind"] in POSTGRES_KINDS else None
+        entries.append(entry or plan_unread_kind(manifest, resource))
     if api.cluster:
         of_postgres = [manifest for manifest in manifests if manifest["kind"] in POSTGRES_KINDS]
         entries += await postgres.plan_postgres(api, of_postgres, children=PlanApi(api.cluster))

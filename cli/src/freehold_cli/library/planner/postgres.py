@@ -27,8 +27,8 @@ from freehold.kube.objects import Key, Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, CNPG_DATABASES, ChildOwner
 from freehold.postgres.api.cluster import PostgresClusterSpec, cluster_identity
 from freehold.postgres.api.cluster_class import PostgresClusterClassSpec, undecided_backups
-from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ClusterNames, DatabaseNames
-from freehold.postgres.api.database import DatabaseDefinition, PostgresDatabaseSpec, referenced_cluster
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES, ClusterNames, DatabaseNames
+from freehold.postgres.api.database import DatabaseDefinition, DependentSpec, PostgresDatabaseSpec, referenced_cluster
 from freehold.postgres.api.effective import EffectiveSpec, merge_with_class
 from freehold.postgres.api.risks import changed_fields
 from freehold.postgres.api.roles import RoleAttributes
@@ -47,7 +47,7 @@ from freehold_cli.library.planning.output import TAKES_OVER, ObjectFieldDiff, Pl
 if TYPE_CHECKING:  # The offline commands import this module.
     from freehold.kube.client import KubeClient
 
-PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES)
+PLANNED_TYPES = (CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES)
 """Resource types that are planned, in dependency order."""
 POSTGRES_KINDS = tuple(path.kind for path in PLANNED_TYPES)
 UNPLANNED_KINDS = CUSTOM_KINDS.keys() - POSTGRES_KINDS
@@ -95,12 +95,53 @@ def deny_undecided_classes(new: Mapping[Key, Mapping[str, Any]]) -> Iterator[Pla
 
 
 def plan_deletion(resource: Object) -> Iterator[PlanEntry]:
-    """Plan the deletion of a stored PostgresCluster or PostgresDatabase, from the policies in its spec."""
+    """Plan the deletion of a stored PostgreSQL resource, from the policies in its spec."""
+    if resource.kind == ROLES.kind:
+        yield PlanEntry(resource.key, f"role {resource.spec.get('name')}", PlanAction.DROP, is_child=True)
+        return
     if resource.kind == CLUSTERS.kind:
         name = ClusterNames(resource.namespace, resource.name).cluster
         yield _plan_removal(resource.key, f"{CNPG_CLUSTERS.kind} {name}", resource.spec.get("clusterDeletionPolicy"))
     for database in resource.spec.get("databases", ()):
         yield _plan_removal(resource.key, f"database {database['name']}", database.get("deletionPolicy"))
+
+
+def plan_without_cluster(manifest: Mapping[str, Any], stored: Object | None) -> PlanEntry | None:
+    """Plan a PostgresRole, or a change of only a database's roles and consent. Return None for any other change."""
+    resource = apply_manifest(manifest, stored)
+    after = _without_defaults(resource)
+    before = _without_defaults(stored) if stored else None
+    if resource.kind == ROLES.kind:
+        entry = _plan_role(resource, stored)
+    elif (
+        resource.kind == DATABASES.kind
+        and before
+        and before != after
+        and not find_requests(resource.annotations, stored)
+    ):
+        if _without_logins(before) != _without_logins(after):
+            return None
+        entry = PlanEntry(resource.key, "", PlanAction.ALTER, notes=("its roles or allowedAccess will change",))
+    else:
+        return None
+    return replace(entry, is_child=True, before=before, after=after)
+
+
+def _without_logins(spec: Mapping[str, Any]) -> Mapping[str, Any]:
+    entries = [{**entry, "roles": None, "allowedAccess": None} for entry in spec.get("databases", ())]
+    return {**spec, "databases": entries}
+
+
+def _plan_role(resource: Object, stored: Object | None) -> PlanEntry:
+    """Return the entry of a PostgresRole. Its access is compared with that of all resources of its cluster."""
+    description = f"role {resource.spec['name']}"
+    if stored is None:
+        return PlanEntry(resource.key, description, PlanAction.CREATE)
+    changes = changed_fields(CUSTOM_KINDS[resource.kind].risk, _without_defaults(stored), _without_defaults(resource))
+    notes = tuple(f"{change.path} will change" for change in changes)
+    requests = tuple(find_requests(resource.annotations, stored))
+    action = PlanAction.ALTER if notes or requests else PlanAction.NONE
+    return PlanEntry(resource.key, description, action, requests, notes=notes)
 
 
 def _plan_removal(resource: Key, description: str, deletion_policy: str | None) -> PlanEntry:
@@ -159,7 +200,7 @@ class _PostgresPlanner:
     async def _plan_children(self, resource: Object) -> list[PlanEntry]:
         """Return an entry for each child of a resource, or one that says why the controller would not touch any."""
         spec = resource.parsed(CUSTOM_KINDS[resource.kind].resource.spec)
-        if not isinstance(spec, PostgresClusterSpec | PostgresDatabaseSpec):
+        if not isinstance(spec, PostgresClusterSpec | DependentSpec):
             entry = PlanEntry(resource.key, "", PlanAction.NONE, reason="a class has no objects of its own")
             return [self._with_edits(entry, resource)]
         path, reference = parent_of(spec, resource.namespace)
@@ -173,6 +214,8 @@ class _PostgresPlanner:
             return [PlanEntry(resource.key, "", PlanAction.DENY, reason=format_parent_missing(reference))]
         if isinstance(spec, PostgresDatabaseSpec):
             return [entry async for entry in self._plan_databases(resource, spec)]
+        if isinstance(spec, DependentSpec):
+            return [_plan_role(resource, self._stored.get(resource.key))]
         effective = merge_with_class(parent.parsed(PostgresClusterClassSpec), spec)
         claim = await self._claims.read(cluster_identity(resource.namespace, resource.name).hash)
         proof = postgres_record(claim.spec if claim else None).proof
@@ -237,7 +280,7 @@ class _PostgresPlanner:
             if role_notes and entry.action is PlanAction.NONE:
                 # Roles are not part of the CNPG Database, which is unchanged.
                 entry = replace(entry, action=PlanAction.ALTER)
-            yield replace(entry, changes_roles=_changes_roles(database, stored_database, live_roles))
+            yield entry
         declared_names = {database.name for database in spec.databases}
         for database in stored_databases.values():
             if database.name not in declared_names:
@@ -319,17 +362,6 @@ def _role_changes(
             yield f"role {role} will be removed, and its objects reassigned to {database.admin_role}"
         elif role in database.roles_acting_as_owner and role not in stored.roles_acting_as_owner:
             yield f"role {role} will act as {database.admin_role}, which gets its objects"
-
-
-def _changes_roles(
-    database: DatabaseDefinition, stored: DatabaseDefinition | None, live_roles: Mapping[str, RoleAttributes]
-) -> bool:
-    """Return True if a role is created or removed, or if its privileges differ from those in the CNPG Cluster."""
-    roles = set(database.role_fields.values())
-    if stored is None or roles != set(stored.role_fields.values()) or not roles <= live_roles.keys():
-        return True
-    pairs = ((database.role_attributes(role), live_roles[role]) for role in roles)
-    return any(desired.exceeds(live) or live.exceeds(desired) for desired, live in pairs)
 
 
 def _without_defaults(resource: Object) -> Mapping[str, Any]:

@@ -24,7 +24,7 @@ from freehold.catalog.creation_script import creation_script
 from freehold.catalog.prerequisites import Advice, advise, find_prerequisites
 from freehold.kube.objects import Key, Object
 from freehold.postgres.api.cluster import PostgresClusterSpec
-from freehold.postgres.api.database import PostgresDatabaseSpec
+from freehold.postgres.api.database import DependentSpec
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.model.references import find_references
 from freehold.snowflake.model.spec import SnowflakeSpec
@@ -77,7 +77,7 @@ def _check_with_parent(key: Key, valid: _Manifests, declared: Collection[Key]) -
         return deny(valid[key], error_messages(error))
     notes = list(annotation_warnings(kind.resource.path, resource))
     invalid = spec_error(subject)
-    if not invalid and isinstance(subject.spec, PostgresClusterSpec | PostgresDatabaseSpec):
+    if not invalid and isinstance(subject.spec, PostgresClusterSpec | DependentSpec):
         _, reference = parent_of(subject.spec, key.namespace)
         parent = Key(reference.kind, reference.namespace, reference.name)
         if parent in valid:

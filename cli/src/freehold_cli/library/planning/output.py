@@ -96,7 +96,6 @@ class PlanEntry:
         only_revokes: The edit of a grant resource removes access, and changes nothing else.
         has_no_policies: The plan has read that the account has no policy, so the risks that need one do not apply.
         unknown_properties: The names of the object's unknown properties. The plan has one warning for each name.
-        changes_roles: A PostgreSQL role is created or removed, or gains or loses an attribute or a membership.
     """
 
     resource: Key
@@ -125,7 +124,6 @@ class PlanEntry:
     only_revokes: bool = field(default=False, compare=False)
     has_no_policies: bool = field(default=False, compare=False)
     unknown_properties: tuple[str, ...] = field(default=(), compare=False)
-    changes_roles: bool = field(default=False, compare=False)
 
     @property
     def removes(self) -> bool:

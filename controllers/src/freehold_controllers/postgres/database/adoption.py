@@ -26,7 +26,7 @@ async def adopt(database: DatabaseContext, entry: DatabaseDefinition, keys: Sequ
     # A user may answer an unusable Secret by removing its reference. An adopted role would then lose its password.
     for declared in entry.role_secrets:
         if declared.external:
-            await read_external_secret(database, declared, declared.external.name)
+            await read_external_secret(database.parent, declared, declared.external.name)
     for key in keys:
         await database.claims.record_ownership(key, "adopted")
     database.record_event("ResourcesAdopted", adoption.summary())

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import timedelta
+from typing import Any
 
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS
 from freehold.postgres.cnpg.database import DEFAULT_TEMPLATE, database_progress, has_unreadable_marker, read_marker
@@ -16,6 +17,7 @@ from freehold_controllers.postgres.database.cluster_context import ClusterContex
 from freehold_controllers.postgres.database.cnpg import DatabaseRequest
 from freehold_controllers.postgres.database.context import DatabaseResource
 from freehold_controllers.postgres.database.create import may_copy
+from freehold_controllers.postgres.database.dependent import Dependent
 
 _ROLE_REPORT_DELAY = timedelta(seconds=5)
 """Time after a request during which the Cluster's status may still have a role's error from an earlier request."""
@@ -27,7 +29,7 @@ def pending_requests(cluster: ClusterContext) -> list[DatabaseRequest]:
     return [each for each in cluster.cnpg_databases.requests() if (DATABASE_CLASS, each.database) not in observed]
 
 
-async def cancel_orphaned_requests(cluster: ClusterContext, resources: Iterable[DatabaseResource]) -> None:
+async def cancel_orphaned_requests(cluster: ClusterContext, resources: Iterable[Dependent[Any]]) -> None:
     """Delete the pending requests of resources other than `resources`, which are all that exist."""
     uids = {each.resource.uid for each in resources}
     for request in pending_requests(cluster):
@@ -60,7 +62,7 @@ async def _may_stay(resource: DatabaseResource, request: DatabaseRequest) -> boo
     return request.template == DEFAULT_TEMPLATE or await may_copy(resource, request.template)
 
 
-async def cancel_role_requests(resource: DatabaseResource) -> set[str]:
+async def cancel_role_requests(resource: Dependent[Any]) -> set[str]:
     """End the failed create attempts of the resource's roles, and return the absent roles that have no attempt."""
     server, claims = resource.cluster.server(), resource.claims
     absent = [name for class_, name in claims.held.keys() - server.observed.keys() if class_ == ROLE_CLASS]

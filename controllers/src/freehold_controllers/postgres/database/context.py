@@ -9,11 +9,10 @@ from functools import cached_property
 
 from pydantic import ValidationError
 
-from freehold.api.resource import ResourceType
 from freehold.audit.write_tag import WriteTag
 from freehold.claims.model import PostgresRecord, Retention
 from freehold.kube.events import EventType
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import Object
 from freehold.postgres.api.children import ChildOwner
 from freehold.postgres.api.common import DATABASES, DatabaseNames
 from freehold.postgres.api.database import (
@@ -33,7 +32,7 @@ from freehold_controllers.postgres.database.claims import CatalogKey, DatabaseCl
 from freehold_controllers.postgres.database.cluster_context import ClusterContext
 from freehold_controllers.postgres.database.dependent import Dependent
 
-CLUSTER_READY, CLAIMED, SECRETS_READY, ROLES_READY = "ClusterReady", "Claimed", "SecretsReady", "RolesReady"
+CLAIMED, SECRETS_READY, ROLES_READY = "Claimed", "SecretsReady", "RolesReady"
 DATABASES_READY, PRIVILEGES_READY, CONFIG_MAPS_READY, CLEANED_UP = (
     "DatabasesReady",
     "PrivilegesReady",
@@ -84,6 +83,15 @@ class DatabaseResource(Dependent[PostgresDatabaseStatus]):
         with suppress(ValidationError):
             for entry in self.resource.parsed(PostgresDatabaseSpec).databases:
                 keys |= {(DATABASE_CLASS, entry.name), *((ROLE_CLASS, role) for role in entry.role_fields.values())}
+        return keys
+
+    @property
+    def input_keys(self) -> set[CatalogKey]:
+        """The named keys, and those of the templates."""
+        keys = self.named_keys
+        with suppress(ValidationError):
+            entries = self.resource.parsed(PostgresDatabaseSpec).databases
+            keys |= {(DATABASE_CLASS, entry.template) for entry in entries if entry.template}
         return keys
 
     async def checkpoint(self) -> None:
@@ -183,11 +191,6 @@ class DatabaseContext:
             self.errors.setdefault(type_, error)
         else:
             self.passed.add(type_)
-
-    async def get_and_watch(self, resource_type: ResourceType, name: str, namespace: str) -> Object | None:
-        """Read an object and reconcile the PostgresDatabase whenever it changes."""
-        self.cluster.deps.tracker.track(self.parent.resource.key, Key(resource_type.kind, namespace, name))
-        return await self.cluster.children.get(resource_type, name, namespace)
 
     async def record_retention(self) -> None:
         """Store the deletion policy in the claim and copy it to the status. The claim is authoritative."""

@@ -7,10 +7,10 @@ templates of other tenants, because their functions and triggers would run as th
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
 from freehold.api.annotations import ROTATE_ANNOTATION
-from freehold.api.blocked import BlockedBy, Retry
+from freehold.api.blocked import Retry
 from freehold.api.messages import field_error
 from freehold.api.reasons import Reason
 from freehold.audit.write_tag import WriteCause
@@ -23,14 +23,13 @@ from freehold.postgres.api.parameters import disabled_extensions
 from freehold.postgres.cnpg import roles, secrets
 from freehold.postgres.cnpg.database import DEFAULT_TEMPLATE, DatabaseProgress
 from freehold.postgres.cnpg.lockouts import connect_id
-from freehold.postgres.cnpg.reserved_roles import reservation_denial
-from freehold.postgres.sql.catalog import Catalog, CatalogObject, CatalogObjects, OwnershipState
+from freehold.postgres.sql.catalog import Catalog, CatalogObject, OwnershipState
 from freehold.postgres.sql.copies import reassign_contents_statements
 from freehold.postgres.sql.object_grants import summarize_statements
 from freehold.postgres.sql.privileges import DatabaseAccess
 from freehold_controllers.common.context import DRIFT_CORRECTIONS
 from freehold_controllers.common.errors import ReconcileError
-from freehold_controllers.postgres.database import proofs
+from freehold_controllers.postgres.database import logins, proofs
 from freehold_controllers.postgres.database.access import (
     check_other_access,
     correct_privileges,
@@ -58,12 +57,10 @@ from freehold_controllers.postgres.database.roles import (
     allowed_options,
     reconcile_parameters,
     request_role,
-    request_role_check,
-    require_attributes_applied,
+    requested_attributes,
     require_options_allowed,
 )
 from freehold_controllers.postgres.database.secrets import reconcile_config_map, reconcile_secrets
-from freehold_controllers.postgres.database.sessions import disable_roles
 
 
 async def _require_template_allowed(resource: DatabaseResource, template: str | None) -> None:
@@ -89,12 +86,6 @@ async def may_copy(resource: DatabaseResource, template: str) -> bool:
     # A retained database, or one that a role with CREATEDB has created, also has no claim.
     owner = observed.get((ROLE_CLASS, observed[key].owner))
     return owner is not None and owner.privileged
-
-
-_UNOWNED_REASONS = {
-    OwnershipState.FOREIGN: ("ResourceAlreadyExists", "already exists and is not managed by this resource"),
-    OwnershipState.REPLACED: ("Replaced", "was dropped and recreated outside Freehold"),
-}
 
 
 async def prepare_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -140,7 +131,7 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
         entry = entry.model_copy(update={"connection_limit": 0})
     with database.step(ROLES_READY):
         require_options_allowed(database, entry)
-        await _require_roles_ready(database)
+        await logins.require_ready(database.parent, database.secrets)
     if ROLES_READY in database.passed:
         with database.step(ROLES_READY):
             await _record_password_versions(database, entry)
@@ -151,8 +142,8 @@ async def finish_database(database: DatabaseContext, entry: DatabaseDefinition) 
             await reconcile_parameters(database, entry)
         with database.step(ROLES_READY):
             await grant_maintenance_access(database, filter(database.owns_role, database.secrets))
-            await _restore_roles(database, _changed_roles(database))
-            await require_attributes_applied(database)
+            requested = {role: requested_attributes(database.parent, role) for role in database.secrets}
+            await logins.require_unchanged(database.parent, requested)
     observed = database.observed
     opened = observed is None or observed.connection_limit != 0 or entry.connection_limit == 0
     if database.status.database_ref is not None and opened:
@@ -172,7 +163,7 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
     claims, cnpg_databases, key = database.claims, database.cluster.cnpg_databases, database.key
     states = await proofs.resolve_ownership(database)
     if states[key] is not OwnershipState.OWNED:
-        database.update_status(database_ref=None)
+        database.update_status(database_ref=None, levels=None)
         if conflict := cnpg_databases.find_conflict(database.names, database.owner):
             raise ReconcileError(
                 "OwnershipConflict",
@@ -189,13 +180,17 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
             "an empty database"
         )
         raise ReconcileError("ExternalObjectMissing", f"it was dropped outside Freehold; {remedy}")
-    _require_unlisted(database, entry, states)
+    for secret in entry.role_secrets:
+        logins.require_unlisted(database.parent, secret.role, secrets.cnpg_secret_name(secret, database.names))
     _require_unprivileged(database, entry, states)
-    _require_unreserved(database, entry, states)
-    if foreign := [declared for declared in _declared_keys(database, entry) if states[declared] in _UNOWNED_REASONS]:
+    for field, role in entry.role_fields.items():
+        logins.require_unreserved(database.parent, role, field)
+    if foreign := [
+        declared for declared in _declared_keys(database, entry) if states[declared] in logins.UNOWNED_REASONS
+    ]:
         if entry.adoption_policy != "adopt":
             class_, name = foreign[0]
-            reason, problem = _UNOWNED_REASONS[states[class_, name]]
+            reason, problem = logins.UNOWNED_REASONS[states[class_, name]]
             remedy = "choose another name, or set adoptionPolicy to adopt"
             raise ReconcileError(reason, f"{class_.lower()} {name} {problem}", remedy=remedy)
         cluster = database.cluster
@@ -206,22 +201,6 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
         await claims.set_drop_intent(key, drop=False)
 
 
-def _require_unlisted(
-    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
-) -> None:
-    """Reject roles that another user has listed in the CloudNativePG Cluster. They are never adopted."""
-    server = database.cluster.server()
-    for declared in entry.role_secrets:
-        role = declared.role
-        ours = states[ROLE_CLASS, role] is OwnershipState.OWNED or role in server.status.before.role_owners
-        secret = secrets.cnpg_secret_name(declared, database.names)
-        if not ours and server.cnpg.listed_secret(role) not in (None, secret):
-            remedy = "choose another name, or remove that entry from its spec.managed.roles, which keeps the role"
-            raise ReconcileError(
-                "OwnershipConflict", f"role {role} is already listed in {server.cnpg.live.key}; {remedy}"
-            )
-
-
 def _require_unprivileged(
     database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
 ) -> None:
@@ -230,7 +209,7 @@ def _require_unprivileged(
     CloudNativePG would lock out an administrator. It also sets the new password before it revokes memberships.
     """
     for field, role in entry.role_fields.items():
-        if states[ROLE_CLASS, role] not in _UNOWNED_REASONS:
+        if states[ROLE_CLASS, role] not in logins.UNOWNED_REASONS:
             continue
         observed = database.cluster.server().observed[ROLE_CLASS, role]
         declared = entry.role_attributes(role).restricted_to(allowed_options(database), entry.role_fields.values())
@@ -248,44 +227,6 @@ def _require_unprivileged(
         message = field_error(field, f"{role} already exists and cannot be adopted, because it has {privileges}")
         # The remedy can be a statement, which causes no watch event.
         raise ReconcileError.retrying("PrivilegedRole", message, remedy=remedy)
-
-
-def _require_unreserved(
-    database: DatabaseContext, entry: DatabaseDefinition, states: Mapping[CatalogKey, OwnershipState]
-) -> None:
-    """Reject new roles that the clients of another namespace could use through a pooler."""
-    cluster = database.cluster
-    for field, role in entry.role_fields.items():
-        if states[ROLE_CLASS, role] is OwnershipState.ABSENT and (
-            denial := reservation_denial(cluster.server().status.before, cluster.key, database.owner.namespace, role)
-        ):
-            raise ReconcileError.retrying("RoleNameReserved", field_error(field, denial))
-
-
-async def _require_roles_ready(database: DatabaseContext) -> None:
-    server = database.cluster.server()
-    pending = [
-        role
-        for role, secret in database.secrets.items()
-        if database.parent.role_limits(role).has_password
-        and not (database.owns_role(role) and server.cnpg.is_role_applied(role, secret))
-    ]
-    if not pending:
-        return
-    for role in pending:
-        if failure := database.claims.recent_failure((ROLE_CLASS, role)):
-            raise ReconcileError.retrying("RoleReconcileFailed", f"{role}: {failure}")
-    if any(server.cnpg.is_role_idle(role, database.secrets[role]) for role in pending):
-        await request_role_check(database)
-    readiness = roles.role_readiness(database.parent.role_owner, pending, server.status.current.managed_roles_status)
-    message = f"CloudNativePG is setting the password of {', '.join(pending)}" if readiness.ready else readiness.message
-    reason = roles.WAITING_FOR_CNPG if readiness.ready else readiness.reason
-    raise server.roles_error or ReconcileError(
-        reason,
-        message,
-        by=BlockedBy.PROGRESS if reason == roles.WAITING_FOR_CNPG else BlockedBy.FAILURE,
-        retry=Retry.BACKOFF,
-    )
 
 
 def _require_extensions_usable(cluster: ClusterContext, entry: DatabaseDefinition) -> None:
@@ -307,17 +248,9 @@ async def _record_password_versions(database: DatabaseContext, entry: DatabaseDe
     token = database.parent.resource.annotations.get(ROTATE_ANNOTATION)
     rotation = database.status.last_rotation if token is None else digest(token)
     ending = _roles_to_disconnect(entry, changed, rotated=rotation != database.status.last_rotation)
-    ending = list(filter(database.owns_role, ending))
-    disabled: dict[str, int] = {}
-    if ending:
-        await database.parent.forget_applied(ending)
-        server = database.cluster.server()
-        # A session may have set its own password at a moment when CloudNativePG takes that for its own change.
-        # CloudNativePG therefore sets the password again once no session is left.
-        await disable_roles(server, ending, database.write_tag.with_cause(WriteCause.DRIFT))
-        disabled = _last_changes(ending, await server.primary.observe())
+    disabled = await logins.disconnect(database.parent, ending)
     database.update_status(password_versions=versions, last_rotation=rotation)
-    await _restore_roles(database, disabled)
+    await logins.restore(database.parent, disabled)
 
 
 def _roles_to_disconnect(entry: DatabaseDefinition, changed: list[str], *, rotated: bool) -> list[str]:
@@ -329,26 +262,6 @@ def _roles_to_disconnect(entry: DatabaseDefinition, changed: list[str], *, rotat
     if entry.sessions_on_rotation is not None:
         return changed if entry.sessions_on_rotation == "Terminate" else []
     return [each.role for each in entry.role_secrets if rotated and each.role in changed and not each.external]
-
-
-def _last_changes(names: Iterable[str], observed: CatalogObjects) -> dict[str, int]:
-    """Return the ID of the transaction that last changed each of the roles."""
-    return {role: each.transaction_id for role in names if (each := observed.get((ROLE_CLASS, role)))}
-
-
-def _changed_roles(database: DatabaseContext) -> dict[str, int]:
-    """Return the `_last_changes` of the roles whose password or attributes were changed with SQL."""
-    server = database.cluster.server()
-    changes = _last_changes(database.secrets, server.observed)
-    return {role: each for role, each in changes.items() if server.cnpg.is_role_changed(role, each)}
-
-
-async def _restore_roles(database: DatabaseContext, changed: Mapping[str, int]) -> None:
-    """Have CloudNativePG undo these `_last_changes`. Raise `ReconcileError` unless there are none."""
-    if changed:
-        await database.cluster.server().cnpg.request_role_check(str(max(changed.values())))
-        message = f"restoring the password and attributes of {', '.join(changed)}"
-        raise ReconcileError.waiting("DriftDetected", message, retry=Retry.BACKOFF)
 
 
 async def _ensure_database(database: DatabaseContext, entry: DatabaseDefinition) -> None:
@@ -417,6 +330,7 @@ async def _update_database(
         new = False
         database.update_status(database_ref=cnpg_databases.reference(database.names))
         if contents:
+            database.update_status(levels=entry.level_roles)
             drift += _content_drift(entry, access, contents)
             await check_other_access(database, access, contents)
         else:

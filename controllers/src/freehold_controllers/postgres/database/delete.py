@@ -140,7 +140,9 @@ async def _retire_role(database: DatabaseContext, entry: DatabaseDefinition, rol
 async def delete_unused_secret(database: DatabaseContext, entry: DatabaseDefinition) -> None:
     """Delete the unused Secrets once the retired roles are gone. Runs after the role sync."""
     await _release_dropped_roles(database, _undeclared_roles(database))
-    await secrets.remove_unused_secrets(database, entry)
+    await secrets.remove_unused_secrets(database.parent, database.names, entry.role_secrets)
+    if entry.ro_role is None:
+        database.update_status(ro_user_secret_ref=None)
 
 
 def _is_retained(database: DatabaseContext) -> bool:

@@ -52,6 +52,21 @@ class Dependent(ABC, Generic[S]):
 
     @property
     @abstractmethod
+    def finalized(self) -> bool:
+        """True if the resource is being deleted, and all its objects are dropped or retained."""
+
+    @property
+    def input_keys(self) -> set[CatalogKey]:
+        """Keys of the databases and roles whose change makes a reconcile due."""
+        return self.named_keys
+
+    @property
+    def other_inputs(self) -> object:
+        """A value whose change also makes a reconcile due."""
+        return None
+
+    @property
+    @abstractmethod
     def disabled_roles(self) -> Collection[str]:
         """The roles that the spec disables, even if it is invalid."""
 
@@ -102,6 +117,13 @@ class Dependent(ABC, Generic[S]):
     def owns_role(self, role: str) -> bool:
         """Return True if the resource's claim proves that it owns the role."""
         return self.claims.ownership_state((ROLE_CLASS, role)) is OwnershipState.OWNED
+
+    def may_request(self, role: str) -> bool:
+        """Return True if a role may be in the role list for this resource: it is or was ours, or is to be created."""
+        key = (ROLE_CLASS, role)
+        state = self.claims.ownership_state(key)
+        is_new = state is OwnershipState.ABSENT and self.claims.has_create_attempt(key)
+        return is_new or state in (OwnershipState.OWNED, OwnershipState.MISSING)
 
     def role_limits(self, role: str) -> RoleLimits:
         """Return the parts of its declaration that a role does not get."""

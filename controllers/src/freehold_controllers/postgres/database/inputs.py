@@ -1,4 +1,4 @@
-"""The inputs of each PostgresDatabase among the objects that are read once for the whole cluster.
+"""The inputs of each PostgresDatabase and PostgresRole among the objects that are read once for the whole cluster.
 
 Secrets and ConfigMaps are tracked through their watches instead. Claims and privileges are not inputs. A change to
 them is found by the resync.
@@ -7,15 +7,13 @@ them is found by the resync.
 from __future__ import annotations
 
 from collections import defaultdict
-from contextlib import suppress
-
-from pydantic import ValidationError
+from typing import Any
 
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import ACCESS_ROLE_PREFIX
-from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS, PostgresDatabaseSpec
+from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS
 from freehold_controllers.postgres.database.cluster_context import ClusterContext, ReachableServer
-from freehold_controllers.postgres.database.context import DatabaseResource
+from freehold_controllers.postgres.database.dependent import Dependent
 from freehold_controllers.runtime.watches import user_inputs
 
 
@@ -38,14 +36,10 @@ class ClusterInputs:
         else:
             self._shared.append((state.reason, str(state)))
 
-    def of(self, resource: DatabaseResource, obj: Object) -> object:
+    def of(self, resource: Dependent[Any], obj: Object) -> object:
         """Return a value that changes with any input of the resource, apart from its status. `obj` is as listed."""
-        keys = resource.named_keys
-        with suppress(ValidationError):
-            entries = obj.parsed(PostgresDatabaseSpec).databases
-            keys |= {(DATABASE_CLASS, each.template) for each in entries if each.template}
-        named = {key: self._by_key[key] for key in keys if key in self._by_key}
-        return obj.uid, user_inputs(obj), self._shared, named
+        named = {key: self._by_key[key] for key in resource.input_keys if key in self._by_key}
+        return obj.uid, user_inputs(obj), self._shared, named, resource.other_inputs
 
     def _add_server(self, server: ReachableServer) -> None:
         # A new primary may lack the latest grants.

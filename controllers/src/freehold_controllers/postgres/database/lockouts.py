@@ -16,7 +16,7 @@ from freehold.api.reasons import Reason
 from freehold.claims.confirmation import Token
 from freehold.claims.model import PostgresLockout, PostgresRecord
 from freehold.kube.objects import SECRETS, Object
-from freehold.postgres.api.common import ACCESS_ROLE_PREFIX, AppliedAccess
+from freehold.postgres.api.common import ACCESS_ROLE_PREFIX, AppliedAccess, KeptLockout
 from freehold.postgres.api.database import DATABASE_CLASS, ROLE_CLASS
 from freehold.postgres.cnpg import lockouts
 from freehold.postgres.cnpg.lockouts import PASSWORD_CHANGES, Change, Loss
@@ -212,6 +212,12 @@ def report_lockouts(resource: Dependent[Any], notices: Collection[Notice]) -> No
         notices.insert(0, Notice(reason=Reason.LOCKOUT_KEPT.value, message=f"changed with SQL, and kept: {message}"))
     tokens = (lockouts.confirmation(kept) for _key, kept in listed)
     resource.status.update(lockouts=[f"{class_.lower()} {name}" for class_, name in locked] or None)
+    copies = [
+        KeptLockout(object="/".join(key), change=lockout.change, target=lockout.target, id=lockout.id)
+        for key, kept in locked.items()
+        for lockout in kept
+    ]
+    resource.status.update(kept_lockouts=copies or None)
     resource.status.set_notices(notices, offered_tokens=tuple(str(token) for token in tokens if token))
 
 

@@ -6,6 +6,8 @@ counts as created only if it appears before the attempt's deadline and shows no 
 
 from __future__ import annotations
 
+from typing import Any
+
 from freehold.api.annotations import MARKER_ANNOTATION
 from freehold.postgres.api.common import SUPERUSER
 from freehold.postgres.api.database import ROLE_CLASS
@@ -15,6 +17,7 @@ from freehold.postgres.sql.statements import LoginRole, roles_owned_by, sweep_st
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.claims import CatalogKey
 from freehold_controllers.postgres.database.context import DatabaseContext
+from freehold_controllers.postgres.database.dependent import Dependent
 from freehold_controllers.postgres.database.sessions import end_sessions
 
 
@@ -22,7 +25,7 @@ async def resolve_ownership(database: DatabaseContext) -> dict[CatalogKey, Owner
     """Return the ownership state of the database and its roles, and record new proofs. The server must be reachable."""
     await _restore_proofs(database)
     _, *roles = database.catalog_keys
-    states = {each: await _resolve_role(database, each) for each in roles}
+    states = {each: await resolve_role(database.parent, each) for each in roles}
     created = await _is_database_created(database)
     return {database.key: await database.claims.resolve_ownership(database.key, requested=created), **states}
 
@@ -71,27 +74,28 @@ async def _is_database_created(database: DatabaseContext) -> bool:
     return all(database.owns_role(role) for (role,) in owners)
 
 
-async def _resolve_role(database: DatabaseContext, key: CatalogKey) -> OwnershipState:
-    server, claims, role = database.cluster.server(), database.claims, key[1]
-    if claims.ownership_state(key, requested=_is_role_requested(database, role)) is not OwnershipState.CREATED:
+async def resolve_role(resource: Dependent[Any], key: CatalogKey) -> OwnershipState:
+    """Return the ownership state of a role, and record the proof if CloudNativePG has just created it for us."""
+    server, claims, role = resource.cluster.server(), resource.claims, key[1]
+    if claims.ownership_state(key, requested=_is_role_requested(resource, role)) is not OwnershipState.CREATED:
         return await claims.resolve_ownership(key, requested=False)
     observed = server.observed[key]
     expired = claims.record(key).proof is None and not claims.has_create_attempt(key)
     created = not (expired or observed.has_dependents or observed.privileged or server.cnpg.role_error(role))
     if not created and server.cnpg.has_set_password(role, observed.transaction_id):
         # Our request has put the resource's password on a role that is not provably ours.
-        await server.primary.execute(sweep_statements([LoginRole(role, has_password=True)]), database.write_tag)
-        await end_sessions(server, [role], database.write_tag)
+        await server.primary.execute(sweep_statements([LoginRole(role, has_password=True)]), resource.write_tag)
+        await end_sessions(server, [role], resource.write_tag)
     return await claims.resolve_ownership(key, requested=created)
 
 
-def _is_role_requested(database: DatabaseContext, role: str) -> bool:
-    """Return True if the Cluster lists the role on behalf of any database of this resource."""
-    server = database.cluster.server()
-    if not roles_owned_by(database.parent.role_owner, [role], server.status.before.managed_roles_status):
+def _is_role_requested(resource: Dependent[Any], role: str) -> bool:
+    """Return True if the Cluster lists the role on behalf of this resource."""
+    server = resource.cluster.server()
+    if not roles_owned_by(resource.role_owner, [role], server.status.before.managed_roles_status):
         return False
     secret = server.cnpg.listed_secret(role)
     if secret is None:
         return False
     # A role that is listed as absent may have been created just before the request was canceled.
-    return bool(secret) or database.claims.has_create_attempt((ROLE_CLASS, role))
+    return bool(secret) or resource.claims.has_create_attempt((ROLE_CLASS, role))

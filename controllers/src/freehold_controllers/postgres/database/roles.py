@@ -25,9 +25,6 @@ from freehold_controllers.postgres.database.context import DatabaseContext, Data
 from freehold_controllers.postgres.database.sessions import end_sessions
 from freehold_controllers.postgres.sql_client import SqlError
 
-_CHECK_INTERVAL_SECONDS = 10
-"""Minimum time between two requests for CloudNativePG to check its roles."""
-
 
 def allowed_options(database: DatabaseContext) -> frozenset[RoleOption]:
     """Return the role options that the cluster allows for this database. The server must be reachable."""
@@ -110,25 +107,6 @@ async def end_revoked_sessions(database: DatabaseContext) -> None:
 def _with_members(roles: set[str], observed: Mapping[str, RoleAttributes]) -> set[str]:
     members = {role for role, each in observed.items() if each.in_roles & roles}
     return roles if members <= roles else _with_members(roles | members, observed)
-
-
-async def require_attributes_applied(database: DatabaseContext) -> None:
-    """Raise `ReconcileError` until the roles have exactly their requested attributes and memberships."""
-    server = database.cluster.server()
-    if different := [
-        role
-        for role in filter(database.owns_role, database.secrets)
-        if server.observed[ROLE_CLASS, role].attributes != requested_attributes(database.parent, role)
-    ]:
-        await request_role_check(database)
-        message = f"CloudNativePG is setting the attributes and memberships of {', '.join(different)}"
-        raise server.roles_error or ReconcileError.waiting(WAITING_FOR_CNPG, message, retry=Retry.BACKOFF)
-
-
-async def request_role_check(database: DatabaseContext) -> None:
-    """Make CloudNativePG check its roles again. A change of memberships has no transaction ID to use as the token."""
-    period = int(database.cluster.deps.now.timestamp()) // _CHECK_INTERVAL_SECONDS
-    await database.cluster.server().cnpg.request_role_check(str(period * _CHECK_INTERVAL_SECONDS))
 
 
 async def reconcile_parameters(database: DatabaseContext, entry: DatabaseDefinition) -> None:

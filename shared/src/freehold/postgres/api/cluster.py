@@ -32,6 +32,7 @@ from freehold.postgres.api.common import (
     ObjectReference,
     PhasedStatus,
     ShortText,
+    list_map_keys,
 )
 from freehold.postgres.api.database import DATABASE_CLASS, DatabaseDefinition, Extension, RoleName
 from freehold.postgres.api.recovery import BootstrapFrom, RecoveryTarget
@@ -354,6 +355,19 @@ class AllowedAdoption(Model):
     """Roles that may be adopted, including their objects and privileges in every database."""
 
 
+class PrivilegedRole(Model):
+    """A PostgresRole that may have privileges on the whole server."""
+
+    namespace: ObjectName
+    """Namespace of the PostgresRole."""
+    name: Annotated[RoleName, Content.TEXT]
+    """Name of its role in PostgreSQL."""
+    replication: bool = False
+    """Allows REPLICATION. The role can then keep WAL with a slot until the disk is full."""
+    monitor: bool = False
+    """Allows the membership in pg_monitor. The role can then read the queries of all tenants."""
+
+
 class PostgresClusterSpec(ClusterSettings):
     """A PostgreSQL cluster. Unset fields are inherited from the class. Maps are merged by key, and the items of a list
     follow those of the class.
@@ -381,8 +395,9 @@ class PostgresClusterSpec(ClusterSettings):
     postgres_major_upgrade_config: MajorUpgrade | None = None
     """Settings for major version upgrades."""
     allowed_namespaces: Annotated[list[ObjectName], Field(max_length=1000)] | None = None
-    """Other namespaces whose PostgresDatabases may use this cluster. "*" allows all namespaces. Removing a namespace
-    disables the logins of its databases, including retained ones, and retains their data even if they are deleted.
+    """Other namespaces whose PostgresDatabases and PostgresRoles may use this cluster. "*" allows all namespaces.
+    Removing a namespace disables its logins, also those of retained databases, and retains its databases even if they
+    are deleted.
     """
     allowed_extensions: Annotated[list[Annotated[Extension, Content.TEXT]], Field(max_length=100)] | None = None
     """Additional extensions that PostgresDatabases may request. They are installed by the superuser. PostgreSQL's
@@ -393,8 +408,13 @@ class PostgresClusterSpec(ClusterSettings):
     """Databases and roles that PostgresDatabases in other namespaces may adopt. By default they may adopt nothing."""
     allowed_role_options: Annotated[list[RoleOption], Field(max_length=4)] | None = None
     """Features that PostgresDatabases may use in roles. createdb and replication apply only to this namespace. Removing
-    an entry revokes the attribute or the memberships, but keeps existing additional roles. By default none is allowed.
+    an entry revokes the attribute or the memberships, but keeps existing additional roles. PostgresRoles need
+    additionalRoles, and lose their access without it. By default none is allowed.
     """
+    privileged_roles: Annotated[list[PrivilegedRole], Field(max_length=100)] | None = Field(
+        default=None, json_schema_extra=list_map_keys("namespace", "name")
+    )
+    """The PostgresRoles that may have replication or monitor. Removing an entry revokes them."""
     accepted_roles: Annotated[list[Annotated[RoleName, Content.TEXT]], Field(max_length=100)] | None = None
     """Roles that you manage yourself, such as that of the DBAs. Each database reports the access of these roles and
     their members as AcceptedAccess, which has no alert.

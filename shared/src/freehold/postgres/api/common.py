@@ -30,6 +30,7 @@ CLUSTER_CLASSES = ResourceType(
 )
 CLUSTERS = ResourceType(POSTGRES_GROUP, VERSION, "postgresclusters", "PostgresCluster")
 DATABASES = ResourceType(POSTGRES_GROUP, VERSION, "postgresdatabases", "PostgresDatabase")
+ROLES = ResourceType(POSTGRES_GROUP, VERSION, "postgresroles", "PostgresRole")
 
 ShortString = Annotated[str, StringConstraints(min_length=1, max_length=1024)]
 ShortText = Annotated[ShortString, Content.TEXT]
@@ -100,6 +101,19 @@ class AppliedAccess(AtomicStatus):
     """The OID and the owner of the database on which it had CONNECT."""
 
 
+class KeptLockout(AtomicStatus):
+    """A copy of a lock-out in a claim, for those who cannot read claims."""
+
+    object: str
+    """The role or database, as ROLE/name or DATABASE/name."""
+    change: str
+    """The change that was made with SQL, such as NoLogin."""
+    target: str | None = None
+    """The database of a revoked CONNECT, or the role of a revoked membership."""
+    id: str
+    """The value by which a token names the lock-out."""
+
+
 class DependentStatus(PhasedStatus):
     """Status fields shared by the kinds that have roles on a PostgresCluster."""
 
@@ -109,6 +123,8 @@ class DependentStatus(PhasedStatus):
     """Facts that do not affect the readiness of the resource. The Notice condition repeats them."""
     lockouts: list[str] | None = None
     """The roles and databases with a lock-out that is kept. The notice LockoutKept has the details."""
+    kept_lockouts: list[KeptLockout] | None = None
+    """Each of those lock-outs."""
     applied: dict[str, AppliedAccess] | None = Field(default=None, json_schema_extra=ATOMIC_MAP)
     """The access of each role and database as it was last seen applied, from which lock-outs are recognized."""
 
@@ -369,6 +385,27 @@ class DatabaseNames:
     def label(self) -> str:
         """Value of `DATABASE_LABEL` on the Secrets of the database."""
         return digest(f"{self.namespace}/{self._base}")
+
+
+class RoleNames(DatabaseNames):
+    """Names of the Secrets of the PostgresRole `namespace`/`resource`, whose connection details name `database`.
+
+    They end with `login`, which is the key of no role of a database.
+    """
+
+    __slots__ = ()
+
+    @property
+    def _base(self) -> str:
+        return self.resource
+
+
+def access_role_name(role: str) -> str:
+    """Return the name of the access role of a PostgresRole's login. A long name is shortened, and ends with a hash."""
+    name = ACCESS_ROLE_PREFIX + role
+    if len(name) < MAX_IDENTIFIER_BYTES:
+        return name
+    return name[: MAX_IDENTIFIER_BYTES - _HASH_LENGTH] + digest(role)[:_HASH_LENGTH]
 
 
 SUPERUSER = "postgres"

@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field, StringConstraints
 
-from freehold.api.common import Reference, ResourceRef
+from freehold.api.common import ObjectName, Reference, ResourceRef
 from freehold.api.markers import immutable
 from freehold.api.messages import field_error
 from freehold.api.model import Model
@@ -100,6 +100,8 @@ class DatabaseStatus(AtomicStatus):
     """Hash of the last value of the annotation freehold.dev/rotate-passwords that was applied."""
     revoking: list[str] | None = None
     """Roles that are losing an attribute or a membership. Their sessions are ended afterward."""
+    levels: dict[str, str] | None = None
+    """The role that has the privileges of the level Read or Write. PostgresRoles get a level only once it is listed."""
     members: list[str] | None = None
     """The memberships in the database's roles, as the OIDs of the member and the role. When one ends, so do the
     member's sessions in the database.
@@ -210,6 +212,21 @@ class ExtensionOptions(Model):
     """Version to install or update to. For an extension from the cluster's allowedExtensions, that list must also have
     name@version. If unset, a new extension gets its default version, and an existing one is not updated.
     """
+
+
+Level = Literal["Read", "Write"]
+"""The privileges of a database's read-only role, or of its read-write role."""
+
+
+class AllowedAccess(Model):
+    """The access to a database that the PostgresRoles of one namespace may have."""
+
+    namespace: ObjectName
+    """Namespace of the PostgresRoles."""
+    level: Level
+    """Highest level that they may have. Write includes Read."""
+    replication: bool = False
+    """Also admits those with replication, which can read hidden tables and columns."""
 
 
 class DatabaseDefinition(Model):
@@ -325,6 +342,12 @@ class DatabaseDefinition(Model):
         default=None, json_schema_extra=list_map_keys("name")
     )
     """Attributes, memberships and parameters of the owner, read-write and read-only roles, and additional roles."""
+    allowed_access: Annotated[list[AllowedAccess], Field(max_length=100)] | None = Field(
+        default=None, json_schema_extra=list_map_keys("namespace")
+    )
+    """Namespaces whose PostgresRoles may use the database. Those of this namespace need an entry only for replication.
+    Removing an entry ends their access and their sessions, also while this resource is paused.
+    """
     parameters: Parameters | None = None
     """Session defaults of all the database's roles, such as statement_timeout. Allowed are the parameters that a role
     can set for itself. Removing a parameter resets it.
@@ -356,6 +379,11 @@ class DatabaseDefinition(Model):
         """Names of the owner, read-write and read-only roles, keyed by manifest field."""
         roles = {"adminRoleName": self.admin_role, "rwRoleName": self.rw_role, "roRoleName": self.ro_role}
         return {field: role for field, role in roles.items() if role}
+
+    @property
+    def level_roles(self) -> dict[Level, str]:
+        """The role whose privileges each level gives."""
+        return {"Write": self.rw_role, "Read": self.ro_role} if self.ro_role else {"Write": self.rw_role}
 
     @property
     def additional_roles(self) -> dict[str, RoleDefinition]:
@@ -427,15 +455,18 @@ class DatabaseDefinition(Model):
         return (*standard, *additional)
 
 
-class PostgresDatabaseSpec(Model):
+class DependentSpec(Model):
+    """Base class of the specs that have roles on a PostgresCluster."""
+
+    cluster_ref: Reference = immutable(required=True)
+    """The PostgresCluster. One in another namespace must list this namespace in allowedNamespaces."""
+
+
+class PostgresDatabaseSpec(DependentSpec):
     """Databases on a PostgresCluster. Each has an owner role, a read-write role for applications, password Secrets and
     a ConfigMap with connection details.
     """
 
-    cluster_ref: Reference = immutable(required=True)
-    """The PostgresCluster that hosts the databases. A cluster in another namespace must list this namespace in
-    allowedNamespaces.
-    """
     databases: Annotated[list[DatabaseDefinition], Field(min_length=1, max_length=10)] = Field(
         json_schema_extra=list_map_keys("name")
     )
@@ -444,8 +475,8 @@ class PostgresDatabaseSpec(Model):
     """Pauses reconciliation. No changes are made while this is true."""
 
 
-def referenced_cluster(spec: PostgresDatabaseSpec, namespace: str) -> ResourceRef:
-    """Return the referenced PostgresCluster. `namespace` is that of the PostgresDatabase."""
+def referenced_cluster(spec: DependentSpec, namespace: str) -> ResourceRef:
+    """Return the referenced PostgresCluster. `namespace` is that of the resource."""
     reference = spec.cluster_ref
     return ResourceRef(CLUSTERS.kind, reference.namespace or namespace, reference.name, "clusterRef")
 
@@ -464,7 +495,8 @@ def _identities(spec: PostgresDatabaseSpec, _resource: Key, account: str) -> tup
     return tuple(sorted(databases | roles))
 
 
-def _describe_identity(claimed: ClaimedIdentity) -> str:
+def describe_identity(claimed: ClaimedIdentity) -> str:
+    """Return the name of a database or role for a message."""
     return f"{claimed.namespace_class.lower()} {claimed.fqn} on PostgresCluster {claimed.account.name}"
 
 
@@ -559,6 +591,6 @@ DATABASE = CustomKind(
     account=AccountReference(CLUSTERS, referenced_cluster),
     identities=_identities,
     validate=_validate,
-    format_identity=_describe_identity,
+    format_identity=describe_identity,
     child_types=(CNPG_DATABASES,),
 )

@@ -135,6 +135,7 @@ CLUSTER_RISK = KindRisk(
         "hibernated": COST.when(TURNED_OFF, "so its instances start"),
         "passwordConfig": ACCESS.because("so the superuser gets another password"),
         "paused": HARMLESS,  # The gate judges a pause alike for all kinds.
+        "privilegedRoles": ACCESS.when(GAINS_ITEM, "so a role may get privileges on the whole server"),
         "postgresMajorUpgradeConfig": PROTECTION.when(IS_SET, "so a major upgrade may start"),
         "postgresVersion": PROTECTION.when(_OTHER_MAJOR, "and a major upgrade cannot be undone"),
         CNPG_CLUSTERS.kind: COST.when(_CREATED, "with its instances and volumes", at_creation=True)
@@ -193,23 +194,36 @@ CLASS_RISK = KindRisk(
 )  # fmt: skip
 """A class has no objects. A plan judges its change in each of its clusters."""
 
+_COMPARED = HARMLESS
+"""A plan compares the logins of each database before and after, and judges the gains and losses."""
+_LOGIN_FIELDS = (
+    "adminRoleName", "allowedAccess", "readOnlyRole", "roRoleName", "roles.createdb", "roles.disabled", "roles.inRoles",
+    "roles.replication", "rwRoleName",
+)  # fmt: skip
+
+ROLE_RISK = KindRisk(
+    ACCESS,
+    values={
+        **dict.fromkeys(("databases", "disabled", "monitor", "replication"), _COMPARED),
+        **dict.fromkeys(("clusterRef", "connectionLimit", "name", "paused"), HARMLESS),
+        "role": _COMPARED,
+        "passwordSecretRef": ACCESS,
+        "secret": ACCESS,
+        f"metadata.annotations.{ROTATE_ANNOTATION}": ACCESS,
+        "metadata.*": HARMLESS,
+    },
+)
+
 DATABASE_RISK = KindRisk(
     ACCESS,
     values={
         "clusterRef": HARMLESS,  # Immutable.
         "paused": HARMLESS,  # The gate judges a pause alike for all kinds.
-        "databases.adminRoleName": ACCESS,
+        **{f"databases.{field}": _COMPARED for field in _LOGIN_FIELDS},
         "databases.adoptionPolicy": _ADOPTION,
         "databases.deletionPolicy": _DELETION,
         "databases.passwordConfig": ACCESS,
-        "databases.readOnlyRole": ACCESS,
-        "databases.roRoleName": ACCESS,
         "databases.roles.connectionLimit": HARMLESS,
-        "databases.roles.createdb": ACCESS,
-        "databases.roles.disabled": ACCESS.when(TURNED_OFF, "so the role can log in again"),
-        "databases.roles.inRoles": ACCESS,
-        "databases.roles.replication": ACCESS,
-        "databases.rwRoleName": ACCESS,
         "databases.sessionsOnRotation": PROTECTION.when(_KEEPS_MORE, "so sessions outlast their password"),
         **{f"{field}.{name}": HARMLESS for field in _PARAMETER_FIELDS for name in _SESSION_PARAMETERS},
         # Such as role, search_path, or a setting that a row security policy reads.
@@ -218,7 +232,7 @@ DATABASE_RISK = KindRisk(
         "databases.roles.secret": ACCESS,
         "databases.secrets": ACCESS,
         f"metadata.annotations.{ROTATE_ANNOTATION}": ACCESS,
-        CNPG_DATABASES.kind: ACCESS.when(_CREATED, at_creation=True),
+        CNPG_DATABASES.kind: _COMPARED,
         "database": DATA.when(_DROPPED),
         "metadata.*": HARMLESS,
         "spec.connectionLimit": ACCESS.when(_ZERO_CHANGES),
@@ -257,7 +271,7 @@ def changed_fields(
         new = after.get(key)
         if old == new or name in risk.shown_by_children:
             continue
-        if name in ("databases", "databases.roles"):
+        if name in ("databases", "databases.roles") and name not in risk.values:
             for item, old_item, new_item in _pair_items(old or (), new or (), all_names=name != "databases"):
                 yield from changed_fields(risk, old_item, new_item, prefix=f"{name}.", path=f"{path}.{key}[{item}]")
         elif name not in risk.values and (isinstance(old, Mapping) or isinstance(new, Mapping)):
@@ -269,8 +283,8 @@ def changed_fields(
 def _pair_items(
     before: Iterable[Mapping[str, Any]], after: Iterable[Mapping[str, Any]], *, all_names: bool
 ) -> Iterator[tuple[str, Mapping[str, Any], Mapping[str, Any]]]:
-    """Yield the name and both versions of each item that is in both lists, or with `all_names` in either."""
+    """Yield the name and both versions of each item that is in both lists, or with `all_names` in the later one."""
     old = {item["name"]: item for item in before}
     new = {item["name"]: item for item in after}
-    for name in sorted(old.keys() | new.keys() if all_names else old.keys() & new.keys()):
-        yield name, old.get(name, {}), new.get(name, {})
+    for name in sorted(new.keys() if all_names else old.keys() & new.keys()):
+        yield name, old.get(name, {}), new[name]

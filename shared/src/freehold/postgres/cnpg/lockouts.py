@@ -19,7 +19,7 @@ from enum import StrEnum
 
 from freehold.claims.confirmation import Token, restore_hash
 from freehold.claims.model import PostgresLockout
-from freehold.postgres.api.common import ACCESS_ROLE_PREFIX, AppliedAccess
+from freehold.postgres.api.common import ACCESS_ROLE_PREFIX, AppliedAccess, KeptLockout
 from freehold.postgres.api.database import ROLE_CLASS
 from freehold.postgres.sql.catalog import CatalogObject, CatalogObjects
 from freehold.postgres.sql.sqlstates import MAX_SCRAM_ITERATIONS
@@ -66,13 +66,14 @@ class RoleLimits:
     """
 
     may_log_in: bool = True
+    may_replicate: bool = True
     has_password: bool = True
     dropped: bool = False
     memberships: frozenset[str] = frozenset()
     databases: frozenset[str] = frozenset()
 
     @classmethod
-    def of(cls, lockouts: Collection[PostgresLockout], *, disabled: bool = False) -> RoleLimits:
+    def of(cls, lockouts: Collection[PostgresLockout | KeptLockout], *, disabled: bool = False) -> RoleLimits:
         """Return the limits that keep the lock-outs. A change that only a later version knows takes LOGIN."""
         changes = {lockout.change for lockout in lockouts}
         keeping_login = {Change.CONNECT, Change.MEMBERSHIP, Change.PASSWORD_REMOVED, Change.PASSWORD_CHANGED}
@@ -85,7 +86,7 @@ class RoleLimits:
         )
 
 
-def _targets(lockouts: Iterable[PostgresLockout], change: Change) -> frozenset[str]:
+def _targets(lockouts: Iterable[PostgresLockout | KeptLockout], change: Change) -> frozenset[str]:
     return frozenset(lockout.target for lockout in lockouts if lockout.change == change and lockout.target)
 
 
@@ -124,7 +125,7 @@ def confirmation(lockouts: Collection[PostgresLockout]) -> Token | None:
     return Token(max(lockout.time for lockout in confirmable), hashes)
 
 
-def is_confirmed(lockout: PostgresLockout, token: Token | None) -> bool:
+def is_confirmed(lockout: PostgresLockout | KeptLockout, token: Token | None) -> bool:
     """Return True if a lock-out needs no confirmation, or the token names it."""
     return lockout.change == Change.PASSWORD_CHANGED or (token is not None and restore_hash(lockout.id) in token.hashes)
 

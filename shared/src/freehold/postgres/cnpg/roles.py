@@ -178,6 +178,9 @@ def _restrict_item(role: str, builder: _MergeBuilder, state: RoleState) -> Mappi
     item, owner = builder.items[role], builder.owners[role]
     if role in state.disabled and item.get("login"):
         item = {**item, "login": False}
+    # The limits of a PostgresRole have what its cluster allows, and it is a member only of its access role.
+    if owner.kind:
+        return item
     listed = item_attributes(item)
     options = state.allowed_options(owner.namespace) if state.allowed_options else listed.options
     restricted = listed.restricted_to(options, [each for each in listed.in_roles if builder.owners.get(each) == owner])
@@ -244,7 +247,9 @@ def _limit_item(item: Mapping[str, Any], limits: RoleLimits, *, exists: bool) ->
     if not limits.has_password:
         item = {name: value for name, value in item.items() if name != "passwordSecret"} | {"disablePassword": True}
     listed = item_attributes(item)
-    return _with_attributes(item, replace(listed, in_roles=listed.in_roles - limits.memberships))
+    replication = listed.replication and limits.may_replicate
+    limited = replace(listed, replication=replication, in_roles=listed.in_roles - limits.memberships)
+    return item if limited == listed else _with_attributes(item, limited)
 
 
 def _build_item(role: str, holder: RoleRequester | None, state: RoleState) -> Mapping[str, Any] | None:
@@ -356,7 +361,8 @@ def _pending_roles(owner: RoleOwner, roles: Collection[str], reported: ManagedRo
 
 def _format_conflict(conflict: RoleConflict) -> str:
     owner = f"{conflict.claimed_by.namespace}/{conflict.claimed_by.name}"
-    return f"role {conflict.role} is owned by PostgresDatabase {owner}; choose another name"
+    kind = conflict.claimed_by.kind or common.DATABASES.kind
+    return f"role {conflict.role} is owned by {kind} {owner}; choose another name"
 
 
 def _join_messages(messages: Sequence[str]) -> str:

@@ -292,16 +292,16 @@ def is_for_other_role(live: Object, names: DatabaseNames, declared: RoleSecret) 
 
 
 def unused_secrets(
-    listed: Iterable[Object], entry: DatabaseDefinition, names: DatabaseNames, in_role_list: Collection[str]
+    listed: Iterable[Object], declared: Collection[RoleSecret], names: DatabaseNames, in_role_list: Collection[str]
 ) -> Iterator[Object]:
     """Yield those of a database's Secrets whose role is not declared, or that another Secret has replaced.
 
     A user-provided Secret replaces a generated one once it is `in_role_list`, which has the names that CloudNativePG
     reads. A Secret in `passwordConfig` is kept even if it was copied from one of ours, with its metadata.
     """
-    provided = {(names.namespace, secret.external.name) for secret in entry.role_secrets if secret.external}
-    desired = {each.key: application_secret_name(each, names) for each in entry.role_secrets}
-    desired |= {PASSWORD_PREFIX + each.key: cnpg_secret_name(each, names) for each in entry.role_secrets}
+    provided = {(names.namespace, secret.external.name) for secret in declared if secret.external}
+    desired = {each.key: application_secret_name(each, names) for each in declared}
+    desired |= {PASSWORD_PREFIX + each.key: cnpg_secret_name(each, names) for each in declared}
     existing = [(each.annotations[ROLE_ANNOTATION], each) for each in listed if ROLE_ANNOTATION in each.annotations]
     current = {key for key, each in existing if each.name == desired.get(key)}
     current |= {key for key, name in desired.items() if name in in_role_list}

@@ -30,8 +30,8 @@ SELECT rolname, description FROM pg_catalog.pg_roles AS r CROSS JOIN LATERAL (
 
 _DEPENDENCIES_QUERY = """
 SELECT coalesce(d.datname, shared.datname, ''),
-       pg_catalog.bool_or(deptype = 'o' AND dbid <> 0 AND classid NOT IN (
-         'pg_catalog.pg_default_acl'::regclass, 'pg_catalog.pg_user_mapping'::regclass) OR deptype = 'o' AND dbid = 0)
+       pg_catalog.bool_or(deptype = 'o' AND classid NOT IN (
+         'pg_catalog.pg_default_acl'::regclass, 'pg_catalog.pg_user_mapping'::regclass))
   FROM pg_catalog.pg_shdepend JOIN pg_catalog.pg_roles AS r ON r.oid = refobjid
   LEFT JOIN pg_catalog.pg_database AS d ON d.oid = dbid
   LEFT JOIN pg_catalog.pg_database AS shared ON shared.oid = objid AND classid = 'pg_catalog.pg_database'::regclass
@@ -53,3 +53,18 @@ def build_dependencies_query(roles: Iterable[str]) -> Sql:
     The name is empty for an object of the whole server, such as a tablespace.
     """
     return sql(_DEPENDENCIES_QUERY, roles=name_array(roles))
+
+
+_OWNED_OBJECTS_QUERY = """
+SELECT pg_catalog.pg_describe_object(classid, objid, 0)
+  FROM pg_catalog.pg_shdepend JOIN pg_catalog.pg_roles AS r ON r.oid = refobjid
+  WHERE refclassid = 'pg_catalog.pg_authid'::regclass AND rolname = ANY ({roles}) AND deptype = 'o'
+    AND dbid IN (0, (SELECT oid FROM pg_catalog.pg_database WHERE datname = pg_catalog.current_database()))
+    AND classid NOT IN ('pg_catalog.pg_default_acl'::regclass, 'pg_catalog.pg_user_mapping'::regclass)
+  LIMIT 6
+"""
+
+
+def build_owned_objects_query(roles: Iterable[str]) -> Sql:
+    """Build the query for a few of the objects that the roles own in the current database or on the whole server."""
+    return sql(_OWNED_OBJECTS_QUERY, roles=name_array(roles))

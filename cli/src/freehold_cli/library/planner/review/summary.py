@@ -327,8 +327,9 @@ def _find_unknowns(entry: PlanEntry) -> Iterator[Unknown]:
         yield Unknown(f"{key}: {UNPREDICTABLE}")
         return
     if key.kind == DATABASES.kind:
-        if entry.changes_roles or any(found.at_risk is AtRisk.ACCESS for found in _findings(entry)):
-            yield Unknown(f"{key}: the access of PostgreSQL roles is not compared", CHANGES_ACCESS)
+        for found in _findings(entry):
+            if found.at_risk is AtRisk.ACCESS:
+                yield Unknown(f"{found.subject}: {found.message}; review it", CHANGES_ACCESS)
         return
     yield from (Unknown(f"{key}: {note}", frozenset()) for note in entry.notes if note.startswith(UNSEARCHED))
     for at_risk, subject, message, _ in _findings(entry):

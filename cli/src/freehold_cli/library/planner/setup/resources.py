@@ -11,7 +11,7 @@ from contextlib import suppress
 from freehold.claims.model import CLAIM
 from freehold.kube.errors import Forbidden
 from freehold.kube.objects import NAMESPACES, SECRETS, Key, Object
-from freehold.postgres.api.common import CLUSTERS, DATABASES
+from freehold.postgres.api.common import CLUSTERS, DATABASES, ROLES
 from freehold.snowflake.kinds.all_kinds import KINDS
 from freehold.snowflake.kinds.custom.sql_statement import SQL_STATEMENT
 from freehold.snowflake.provider.config import PROVIDER_CONFIG
@@ -20,7 +20,13 @@ from freehold_cli.library.planner.request import Manifests, PlanRequest
 from freehold_cli.library.planning.cluster import PlanApi
 from freehold_controllers.common.dependencies import holder_key
 
-_PRUNED_TYPES = (*(kind.resource.path for kind in KINDS.values()), SQL_STATEMENT.resource.path, DATABASES, CLUSTERS)
+_PRUNED_TYPES = (
+    *(kind.resource.path for kind in KINDS.values()),
+    SQL_STATEMENT.resource.path,
+    ROLES,
+    DATABASES,
+    CLUSTERS,
+)
 
 
 async def load_resources(api: PlanApi, request: PlanRequest) -> list[Object]:

@@ -96,6 +96,8 @@ nav:
       - guides/postgresql.md
       - guides/postgresql-applications.md
       - guides/postgresql-roles.md
+      - guides/postgresql-people.md
+      - guides/postgresql-loader.md
       - guides/postgresql-sharing.md
       - guides/postgresql-backups.md
       - guides/postgresql-existing.md

@@ -119,6 +119,10 @@ def test_drift_is_corrected(progress: DemoProgress) -> None:
     progress.run_through(steps.correct_drift)
 
 
+def test_access_of_a_person_expires(progress: DemoProgress) -> None:
+    progress.run_through(steps.give_access)
+
+
 def test_template_reaches_the_pods_and_is_restored_and_removed(progress: DemoProgress) -> None:
     progress.run_through(steps.log_in).run_step(change_template)
 

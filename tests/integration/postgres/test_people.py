@@ -211,12 +211,17 @@ async def test_lost_claim_is_rebuilt_without_ending_sessions(kim: Person, team: 
         assert (is_terminated(session), kim.condition()[:4]) == (False, "True")
 
 
-async def test_entries_are_refused_before_postgres_16() -> None:
-    with run_primary(OLDEST) as old:
-        person = Person(old, await old.start_world(allowedNamespaces=["*"], allowedRoleOptions=["additionalRoles"]))
-        await person.apply(databases=[{"name": "kvstore", "level": "Read"}])
-        assert person.condition().startswith("False VersionNotSupported")
-        assert old.run(f"SELECT FROM pg_roles WHERE rolname LIKE '%{person.name}'") == []
+@pytest.fixture
+def old() -> Iterator[RealPrimary]:
+    with run_primary(OLDEST) as started:
+        yield started
+
+
+async def test_entries_are_refused_before_postgres_16(old: RealPrimary) -> None:
+    person = Person(old, await old.start_world(allowedNamespaces=["*"], allowedRoleOptions=["additionalRoles"]))
+    await person.apply(databases=[{"name": "kvstore", "level": "Read"}])
+    assert person.condition().startswith("False VersionNotSupported")
+    assert old.run(f"SELECT FROM pg_roles WHERE rolname LIKE '%{person.name}'") == []
 
 
 async def test_200_roles_cost_no_write_while_idle(team: Tenant) -> None:

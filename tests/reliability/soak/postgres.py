@@ -98,7 +98,7 @@ class PostgresWorkload:
             "remove": self._remove,
             "rotate passwords": self._rotate,
             "revoke a privilege": lambda app: app.server.sql(
-                f"REVOKE CONNECT ON DATABASE {app.name} FROM {app.name}_rw"
+                f"REVOKE CONNECT ON DATABASE {app.name} FROM cnpg_metrics_exporter"
             ),
             "delete a ConfigMap": lambda app: kube.delete(CONFIG_MAPS, f"{app.name}-{app.name}-config", app.namespace),
             "edit a Cluster": lambda app: kube.patch(

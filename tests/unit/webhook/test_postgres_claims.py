@@ -16,6 +16,7 @@ from freehold.kube.getter import live_getter
 from freehold.kube.objects import Object
 from freehold.postgres.api.common import CLUSTERS, POSTGRES_GROUP
 from freehold.postgres.api.database import DATABASE, PostgresDatabaseSpec
+from freehold.postgres.api.postgres_role import ROLE
 from freehold.snowflake.kinds.custom.field_export import FIELD_EXPORT, FieldExportSpec
 from freehold_webhook.admission import AdmissionValidator
 from freehold_webhook.review import AdmissionRequest
@@ -26,7 +27,7 @@ from tests.harness.fakes.memory_kube import MemoryKube
 def kube() -> MemoryKube:
     """An API server with the clusters dbs/orders and dbs/ledger, both open to all namespaces."""
     kube = MemoryKube()
-    spec = {"class": "standard", "allowedNamespaces": ["*"]}
+    spec = {"class": "standard", "allowedNamespaces": ["*"], "allowedRoleOptions": ["additionalRoles"]}
     for name in ("orders", "ledger"):
         kube.put(CLUSTERS, name, "dbs", metadata={"uid": f"{name}-1"}, spec=spec)
     return kube
@@ -40,16 +41,15 @@ def _spec(*databases: str | Mapping[str, Any], cluster: str = "orders") -> dict[
 async def admit(
     kube: MemoryKube, namespace: str, name: str, spec: dict[str, Any], old: dict[str, Any] | None = None
 ) -> AdmissionResult:
-    """Return the admission result for a PostgresDatabase. With `old`, the request is an update."""
+    """Return the admission result for a PostgresDatabase or PostgresRole. With `old`, the request is an update."""
+    kind = ROLE.name if "name" in spec else DATABASE.name
     store = ClaimStore(kube, resolve_holder)
     admission = AdmissionValidator(store, store.get, allowed_hosts=[], conflict_detail=OwnerDetail.FULL)
     metadata = {"name": name, "namespace": namespace, "uid": f"{namespace}-{name}"}
-    new, before = (
-        Object({"kind": DATABASE.name, "metadata": metadata, "spec": each}) if each else None for each in (spec, old)
-    )
+    new, before = (Object({"kind": kind, "metadata": metadata, "spec": each}) if each else None for each in (spec, old))
     return await admission.review(
         AdmissionRequest(
-            "7", "UPDATE" if old else "CREATE", POSTGRES_GROUP, DATABASE.name, namespace, "", "jane", False, new, before
+            "7", "UPDATE" if old else "CREATE", POSTGRES_GROUP, kind, namespace, "", "jane", False, new, before
         )
     )
 
@@ -112,3 +112,11 @@ async def test_kubernetes_account_resolves_without_resource(kube: MemoryKube) ->
     spec = FieldExportSpec.model_validate({"from": source, "to": {"kind": "Secret", "name": "x", "key": "y"}})
     account = await resolve_account(FIELD_EXPORT, spec, "a", live_getter(kube))
     assert account == Account(key="kubernetes", name="Kubernetes")
+
+
+async def test_name_of_a_postgres_role_has_one_owner_across_kinds(kube: MemoryKube) -> None:
+    login = {"clusterRef": {"name": "orders", "namespace": "dbs"}, "name": "kim"}
+    assert (await admit(kube, "a", "kim", login)).outcome is Outcome.ALLOWED
+    for spec in (login, _spec({"name": "other", "rwRoleName": "kim"})):
+        result = await admit(kube, "b", "second", spec)
+        assert (result.cause, "is owned by PostgresRole a/kim" in result.message) == (Cause.CONFLICT, True)

@@ -53,7 +53,11 @@ SWITCHOVER_ANNOTATION = "freehold.dev/switchover-to"
 BACKUP_ANNOTATION = "freehold.dev/backup"
 """Any new value triggers a backup."""
 ROTATE_ANNOTATION = "freehold.dev/rotate-passwords"
-"""PostgresDatabase annotation. Generated passwords are rotated whenever its value changes."""
+"""PostgresDatabase and PostgresRole annotation. Generated passwords are rotated whenever its value changes."""
+RESTORE_TIME_ANNOTATION = "freehold.dev/restore-to"
+"""The value is a time. A lost cluster then also offers a restore to that time."""
+RESTORE_ARCHIVE_ANNOTATION = "freehold.dev/restore-archive"
+"""The value names an archive in the status. A lost cluster then also offers a restore from it."""
 
 # Set by Freehold on resources
 
@@ -153,7 +157,14 @@ USER_ANNOTATIONS = (
     ABANDON_DEPENDENTS,
     CONFIRMED_UNTIL,
 )
-POSTGRES_ANNOTATIONS = (RESTART_ANNOTATION, SWITCHOVER_ANNOTATION, BACKUP_ANNOTATION, ROTATE_ANNOTATION)
+POSTGRES_ANNOTATIONS = (
+    RESTART_ANNOTATION,
+    SWITCHOVER_ANNOTATION,
+    BACKUP_ANNOTATION,
+    ROTATE_ANNOTATION,
+    RESTORE_TIME_ANNOTATION,
+    RESTORE_ARCHIVE_ANNOTATION,
+)
 KNOWN_ANNOTATIONS = frozenset(
     {
         *USER_ANNOTATIONS,

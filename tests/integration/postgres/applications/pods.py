@@ -110,7 +110,7 @@ class Site:
         assert self.world.ready(DATABASES, RESOURCE), self.world.condition("Ready", DATABASES, RESOURCE)
         assert self.world.warnings == []
 
-    def pod(self, secret: str, *excerpts: Mapping[str, Any], key: str | None = None) -> Pod:
+    def pod(self, secret: str, *excerpts: Mapping[str, Any], key: str | None = None, namespace: str = NAMESPACE) -> Pod:
         """Start a pod with the variable of the guide's first example, from this Secret.
 
         Args:
@@ -118,7 +118,7 @@ class Site:
             key: Replaces the example's key of the Secret.
         """
         (variable,) = CONNECT.document()["env"]
-        data = credentials(self.world.api, NAMESPACE, {"name": secret})
+        data = credentials(self.world.api, namespace, {"name": secret})
         url = data[key or variable["valueFrom"]["secretKeyRef"]["key"]]
         values = {variable["name"]: url.replace(f":{POSTGRES_PORT}/", f":{self.primary.server.port}/")}
         for excerpt in excerpts:

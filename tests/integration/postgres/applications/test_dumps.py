@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.harness.processes.postgres import MAJOR_VERSIONS, OLDEST, run_postgres
-from tests.integration.postgres.applications.guides import PG_DUMP, RESTORE
+from tests.integration.postgres.applications.guides import HIDE, PG_DUMP, RESTORE, SINGLE_DATABASE
 from tests.integration.postgres.applications.pods import OWNER, READ_ONLY, READ_WRITE, CommandFailed, Site
 
 pytestmark = pytest.mark.client
@@ -96,3 +96,22 @@ async def test_owner_restores_its_own_dump_with_the_privileges(site: Site) -> No
     owner.sql("DROP TABLE users")
     owner.run('pg_restore --single-transaction --dbname="$DATABASE_URL" kvstore.dump')
     assert site.pod(READ_WRITE).sql("SELECT hash FROM users") == "x"
+
+
+async def test_single_database_is_restored_with_its_privileges(site: Site) -> None:
+    dump, restore = SINGLE_DATABASE.blocks("sh")
+    await site.declare()
+    owner = site.pod(OWNER)
+    reader = site.pod(READ_ONLY)
+    owner.sql(f"{CONTENTS.replace('CREATE EXTENSION citext;', '').replace('citext', 'text')} {HIDE.blocks('sql')[0]}")
+    server = site.primary.server
+    restored = f"postgresql:///kvstore?user=postgres&host={server.folder}&port={server.port}"
+    owner.run(f"unset PGHOSTADDR; RESTORED_URL='{restored}'; {dump}")
+    owner.sql("DELETE FROM billing.invoices; DROP TABLE users")
+    owner.run(restore)
+    await site.resync()
+    owner.sql("CREATE TABLE later ()")
+    assert reader.sql("TABLE later; SELECT id FROM users; TABLE billing.sold") == "teapot"
+    for hidden in ("SELECT password_hash FROM users", "TABLE payroll.any"):
+        with pytest.raises(CommandFailed, match="permission denied"):
+            reader.sql(hidden)

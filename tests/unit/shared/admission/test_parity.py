@@ -449,6 +449,10 @@ CASES = {
         {**APP, "databases": [{"name": "app", "extensions": ["dblink"]}]},
         reason="ExtensionNotAllowed", given=A_CLUSTER, same_text=False,
     ),
+    "forbidden login": Case(
+        "role_allowed", "PostgresRole", {"clusterRef": APP["clusterRef"], "name": "kim"},
+        reason="RoleOptionNotAllowed", given=A_CLUSTER,
+    ),
     "forbidden role option": Case(
         "database_options_allowed", "PostgresDatabase",
         {**APP, "databases": [{"name": "app", "roles": [{"name": "etl"}]}]},

@@ -47,7 +47,7 @@ async def with_postgres_access(plan: Plan, api: PlanApi, request: PlanRequest) -
     for cluster in sorted({_cluster_key(resource) for resource in resources if resource}):
         old = _logins_of(cluster, before, api.server_time, complete=complete)
         new = _logins_of(cluster, after, api.server_time, complete=complete)
-        changes += _compare(old, new, planned)
+        changes += compare_logins(old, new, planned)
         if not complete and (removed := _removed_permissions(old.spec, new.spec)):
             message = f"{cluster} no longer allows {', '.join(removed)}, and the plan cannot list who uses that"
             unknowns.append(Unknown(message, frozenset({Risk.LOSES_ACCESS})))
@@ -116,7 +116,9 @@ def _retained(old: ClusterLogins, new: ClusterLogins) -> ClusterLogins:
     return replace(new, databases=resources, roles=())
 
 
-def _compare(old: ClusterLogins, new: ClusterLogins, planned: Collection[Key]) -> Iterator[AccessChange]:
+def compare_logins(old: ClusterLogins, new: ClusterLogins, planned: Collection[Key]) -> Iterator[AccessChange]:
+    """Yield the gains and losses on one cluster. `planned` has the resources that the plan shows anyway."""
+
     def change(risk: Risk, subject: str, summary: str, resource: Key) -> AccessChange:
         """Name the resource if it is not in the plan, because its team may not expect the change."""
         text = summary if resource in planned else f"{summary} ({resource})"

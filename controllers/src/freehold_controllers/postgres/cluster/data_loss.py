@@ -9,17 +9,24 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 
-from pydantic import ValidationError
+from pydantic import AwareDatetime, TypeAdapter, ValidationError
 
-from freehold.api.annotations import CONFIRM, DATA_ANNOTATION, FINALIZER
+from freehold.api.annotations import (
+    CONFIRM,
+    DATA_ANNOTATION,
+    FINALIZER,
+    RESTORE_ARCHIVE_ANNOTATION,
+    RESTORE_TIME_ANNOTATION,
+)
 from freehold.base.identity import digest
+from freehold.base.text import format_time
 from freehold.claims.confirmation import Tokens, short_hash
 from freehold.kube.objects import CONFIG_MAPS, Object
 from freehold.postgres.api.children import CNPG_CLUSTERS, MANAGED_BY_LABELS, POOLERS, VOLUME_CLAIMS, controller_of
-from freehold.postgres.api.cluster import ClusterData
-from freehold.postgres.api.recovery import ArchivedServer, BootstrapFrom, SnapshotSource
+from freehold.postgres.api.cluster import BackupStatus, ClusterData, RecoveryWindow
+from freehold.postgres.api.recovery import ArchivedServer, BootstrapFrom, RecoveryTarget, SnapshotSource, archive_start
 from freehold.postgres.cnpg import ownership
 from freehold.postgres.cnpg.backup_history import BackupHistory
 from freehold.postgres.cnpg.backups import CLUSTER_LABEL, OBJECT_STORAGE, SNAPSHOTS, current_archive
@@ -28,6 +35,8 @@ from freehold_controllers.postgres.cluster.context import ClusterReconcileContex
 from freehold_controllers.postgres.database.cnpg import CnpgDatabases
 
 CLUSTER_LOST = "ClusterLost"
+
+_MAX_EARLIER_ARCHIVES = 10
 
 _VOLUME_POLL_INTERVAL = timedelta(seconds=5)
 """PersistentVolumeClaims are not watched."""
@@ -100,6 +109,9 @@ def record_backup(ctx: ClusterReconcileContext, live: Object, histories: Mapping
         archive, snapshot, time = None, snapshots.completed[-1].name, snapshots.window.last_successful_backup_time
     else:
         return
+    if data.archive not in (None, archive):
+        earlier = [*(data.earlier_archives or ()), data.archive][-_MAX_EARLIER_ARCHIVES:]
+        data = data.model_copy(update={"earlier_archives": earlier})
     ctx.status.update(
         data=data.model_copy(update={"archive": archive, "volume_snapshot": snapshot, "backup_time": time})
     )
@@ -129,14 +141,21 @@ def require_choice(ctx: ClusterReconcileContext, lost: ClusterData) -> Choice:
     command = f"kubectl annotate --overwrite -n {ctx.owner.namespace} postgrescluster/{ctx.owner.name} {CONFIRM}"
     sentences = [f"the CloudNativePG Cluster {ctx.owner.name} is gone, and is not recreated without a confirmation"]
     offered = []
-    for choice in _choices(ctx, lost, new_id=loss):
+    choices = list(_choices(ctx, lost, new_id=loss))
+    try:
+        choices[:0] = filter(None, [_requested_choice(ctx, lost, new_id=loss)])
+    except ValueError as error:
+        sentences.append(f"The requested restore is not offered, because {error}")
+    for choice in choices:
         hashes = frozenset({short_hash(f"{loss} {choice.action}")})
         if tokens.given and tokens.given.hashes == hashes:
             return choice
         token = str(tokens.issue(None, hashes))
         offered.append(token)
         sentences.append(f"To {choice.action}, run `{command}={token}`")
-    sentences.append("To restore any other backup, create a PostgresCluster with spec.bootstrapFrom")
+    sentences.append(
+        f"For another time or archive, set the annotation {RESTORE_TIME_ANNOTATION} or {RESTORE_ARCHIVE_ANNOTATION}"
+    )
     raise ReconcileError(CLUSTER_LOST, ". ".join(sentences), offered_tokens=tuple(offered))
 
 
@@ -148,6 +167,51 @@ def _choices(ctx: ClusterReconcileContext, lost: ClusterData, *, new_id: str) ->
     if ctx.spec.bootstrap_from:
         yield Choice("start from spec.bootstrapFrom, without any later data", ctx.spec.bootstrap_from, new_id)
     yield Choice("start with an empty cluster", None, new_id)
+
+
+def _requested_choice(ctx: ClusterReconcileContext, lost: ClusterData, *, new_id: str) -> Choice | None:
+    """Return the restore that the annotations ask for, or None. Raise ValueError with the reason if it cannot work.
+
+    An archive from before the cluster started empty has the same OIDs for other databases, so no claim fits it.
+    """
+    annotations = ctx.resource.annotations
+    time = annotations.get(RESTORE_TIME_ANNOTATION)
+    if time is None and RESTORE_ARCHIVE_ANNOTATION not in annotations:
+        return None
+    own = [name for name in (lost.archive, *(lost.earlier_archives or ())) if name]
+    windows = _recovery_windows(ctx.status.before.backup_status)
+    archive = annotations.get(RESTORE_ARCHIVE_ANNOTATION, lost.archive)
+    if not (archive and ctx.desired.archives):
+        raise ValueError("the cluster has no archive in object storage")
+    if archive not in (known := sorted({*own, *windows})):
+        raise ValueError(f"{RESTORE_ARCHIVE_ANNOTATION} is {archive[:253]!r}; use one of {', '.join(known)}")
+    earliest = windows[archive].first_recoverability_point if archive in windows else None
+    target = None if time is None else _recovery_target(time, earliest or archive_start(archive), ctx.deps.now)
+    source = BootstrapFrom(object_storage=ArchivedServer(server_name=archive), recovery_target=target)
+    action = f"restore archive {archive} {f'to {target.value}' if target else 'to its end'}"
+    if lost.id and archive in own:
+        return Choice(action, source, lost.id)
+    return Choice(f"{action}, whose databases must then be adopted", source, new_id)
+
+
+def _recovery_windows(status: BackupStatus | None) -> dict[str, RecoveryWindow]:
+    windows = dict((status.earlier_archives if status else None) or {})
+    if status and status.object_store and status.object_store.server_name:
+        windows[status.object_store.server_name] = status.object_store
+    return windows
+
+
+def _recovery_target(text: str, earliest: datetime | None, now: datetime) -> RecoveryTarget:
+    problem = f"{RESTORE_TIME_ANNOTATION} is {text[:64]!r}"
+    try:
+        time = TypeAdapter(AwareDatetime).validate_python(text)
+    except ValidationError:
+        raise ValueError(f"{problem}; use a time with its zone, such as 2026-09-30T02:15:00Z") from None
+    if time > now:
+        raise ValueError(f"{problem}, which is in the future")
+    if earliest and time < earliest:
+        raise ValueError(f"{problem}, but the archive has nothing before {format_time(earliest)}")
+    return RecoveryTarget(type="time", value=time.isoformat())
 
 
 def _restore_choice(ctx: ClusterReconcileContext, lost: ClusterData) -> Choice | None:

@@ -179,7 +179,9 @@ async def _ensure_ownership(database: DatabaseContext, entry: DatabaseDefinition
             "restore it and set adoptionPolicy to adopt, or remove it from the spec and add it again to create "
             "an empty database"
         )
-        raise ReconcileError("ExternalObjectMissing", f"it was dropped outside Freehold; {remedy}")
+        raise ReconcileError(
+            "ExternalObjectMissing", f"it was dropped outside Freehold, or is not in the restored data; {remedy}"
+        )
     for secret in entry.role_secrets:
         logins.require_unlisted(database.parent, secret.role, secrets.cnpg_secret_name(secret, database.names))
     _require_unprivileged(database, entry, states)

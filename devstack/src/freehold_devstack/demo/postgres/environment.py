@@ -52,6 +52,11 @@ class PostgresDemo(BaseDemo):
         """
         return self._login(namespace, f"{prefix}-config", f"{prefix}-{role}", endpoint)
 
+    def person(self, namespace: str, secret: str) -> PsqlLogin:
+        """Read the login of a PostgresRole from its Secret, for the first of its databases."""
+        data = self.cluster.api.request("GET", f"/api/v1/namespaces/{namespace}/secrets/{secret}").json()["data"]
+        return PsqlLogin(*(base64.b64decode(data[key]).decode() for key in ("host", "dbname", "username", "password")))
+
     def superuser(self, namespace: str, cluster: str) -> PsqlLogin:
         """Read the superuser's login from the ConfigMap and Secret of a PostgresCluster."""
         return self._login(namespace, f"{cluster}-configmap", f"{cluster}-secret", "CLUSTER_RW_ENDPOINT")

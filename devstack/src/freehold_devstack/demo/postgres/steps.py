@@ -1,7 +1,9 @@
 """The steps of the PostgreSQL demo. Each step checks the result that it shows."""
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 
 from freehold_devstack.cluster.addons import object_storage
 from freehold_devstack.demo.base import LONG_TIMEOUT, SYSTEM_NAMESPACE
@@ -95,18 +97,39 @@ def log_in(demo: PostgresDemo) -> None:
 
 
 def correct_drift(demo: PostgresDemo) -> None:
-    """Correct drift"""
+    """Correct drift, and keep a lock-out"""
     demo.screen.explain("An edit of CloudNativePG's Cluster is reverted immediately:")
     edit = '{"spec": {"primaryUpdateMethod": "switchover"}}'
     demo.run(f"kubectl patch {CNPG_CLUSTER} --namespace data --type merge --patch '{edit}'")
     reverted = "--for=jsonpath={.spec.primaryUpdateMethod}=restart"
     demo.run(f"kubectl wait {CNPG_CLUSTER} --namespace data {reverted} {LONG_TIMEOUT}")
-    demo.show_sql(demo.login("shop", "app-catalog", "admin"), "REVOKE CONNECT ON DATABASE catalog FROM catalog_rw")
-    demo.screen.explain("Freehold checks for drift every five minutes. An annotation requests a check now:")
+    demo.screen.explain("A lock-out is not reverted. A responder takes LOGIN from the application:")
+    superuser = demo.superuser("data", "orders")
+    demo.show_sql(superuser, "ALTER ROLE catalog_rw NOLOGIN")
+    demo.screen.explain("Freehold checks the server every five minutes. An annotation requests a check now:")
     demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/reconcile-now=please")
+    token = _offered_token(demo, "shop", "postgresdatabase/app", "got NOLOGIN")
+    _run_as_application(demo, "SELECT * FROM items", exit_code=2)
+    demo.screen.explain("The notice LockoutKept has the token that lifts it:")
+    demo.run(f"kubectl annotate postgresdatabase/app --namespace shop freehold.dev/confirm={token}")
     application = demo.login("shop", "app-catalog", "rw")
-    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), "the privilege to be restored")
+    demo.wait_for(lambda: not demo.sql_error(application, "TABLE items"), "the login to be restored")
     _run_as_application(demo, "SELECT * FROM items")
+
+
+def give_access(demo: PostgresDemo) -> None:
+    """Give a person one login for two databases, and let one of them expire"""
+    demo.run("kubectl apply -f person.yaml")
+    demo.wait_ready("shop", "postgresrole/kim")
+    kim = demo.person("shop", "kim-login")
+    demo.show_sql(kim, "SELECT *, current_user FROM items")
+    until = f"{datetime.now(UTC) + timedelta(seconds=10):%Y-%m-%dT%H:%M:%SZ}"
+    patch = f'[{{"op": "add", "path": "/spec/databases/0/until", "value": "{until}"}}]'
+    demo.run(f"kubectl patch postgresrole/kim --namespace shop --type json --patch '{patch}'")
+    demo.wait_for(lambda: "permission denied for database" in demo.sql_error(kim), "the access to expire")
+    demo.screen.explain(f"Since {until}, she can use only the other database:")
+    demo.show_sql(replace(kim, database="analytics"), "SELECT current_database()")
+    demo.run("kubectl delete -f person.yaml")
 
 
 def scale(demo: PostgresDemo) -> None:
@@ -159,31 +182,20 @@ def restore(demo: PostgresDemo) -> None:
     demo.screen.explain(f"After {target}, the rows are deleted by mistake:")
     _run_as_application(demo, "DELETE FROM items")
     demo.archive_wal(superuser)
-    demo.screen.explain("The shop team releases its databases and keeps its Secrets. Then the cluster is deleted:")
-    demo.run("kubectl annotate postgresdatabase/app --namespace shop freehold.dev/abandon-on-delete=true")
-    demo.run("kubectl delete -f databases.yaml")
-    demo.run("kubectl delete -f cluster.yaml")
-    demo.wait_for(
-        lambda: not demo.kubectl_json("get", "pods,persistentvolumeclaims", "--namespace=data")["items"],
-        "the servers and their volumes to be deleted",
-    )
-    archived = object_storage.list_objects(demo.cluster, f"data/{archive}")
-
-    manifest = (demo.folder / "restore.yaml").read_text().replace("ARCHIVE", archive).replace("TARGET", target)
-    (demo.folder / "restore.yaml").write_text(manifest)
-    demo.screen.command("cat restore.yaml")
-    demo.screen.output(manifest)
-    demo.run("kubectl apply -f restore.yaml")
+    demo.screen.explain("The cluster's owner names the time, and deletes the servers. The shop team does nothing:")
+    demo.run(f"kubectl annotate postgrescluster/orders --namespace data freehold.dev/restore-to={target}")
+    demo.run(f"kubectl delete {CNPG_CLUSTER} --namespace data")
+    token = _offered_token(demo, "data", "postgrescluster/orders", f"To restore archive {archive} to ")
+    demo.run(f"kubectl annotate postgrescluster/orders --namespace data freehold.dev/confirm={token}")
     demo.wait_ready("data", "postgrescluster/orders")
-    demo.screen.explain("All restored logins are disabled. Adopting the databases enables their roles again:")
-    demo.expect(WRONG_PASSWORD in demo.sql_error(application), "the restored login of the application to fail")
-    demo.run("kubectl apply -f adopted-databases.yaml")
     demo.wait_ready("shop", "postgresdatabase/app")
+    demo.wait_for(lambda: not demo.sql_error(application), "the application to log in with its password")
+    archived = object_storage.list_objects(demo.cluster, f"data/{archive}")
     # The application's pod gets the new CA certificate only when the kubelet next updates its volume.
     demo.show_sql(application, "SELECT * FROM items")
     demo.expect("saucer" in rows and demo.sql(application, "TABLE items") == rows, f"the rows as they were at {target}")
-    for stale in (superuser, replace(superuser, user="auditor", password="known")):  # noqa: S106
-        demo.expect(WRONG_PASSWORD in demo.sql_error(stale), f"the old login of {stale.user} to fail")
+    auditor = replace(superuser, user="auditor", password="known")  # noqa: S106
+    demo.expect(WRONG_PASSWORD in demo.sql_error(auditor), "the login of the undeclared role to fail")
 
     demo.screen.explain("The restored cluster is backed up to a new archive, and the old one is unchanged:")
     new_archive = demo.wait_for_backup("data", "orders")
@@ -217,6 +229,19 @@ def _run_as_application(demo: PostgresDemo, command: str, exit_code: int = 0) ->
     return demo.run(f'kubectl exec application --namespace shop -- psql -c "{command}"', exit_code=exit_code)
 
 
+def _offered_token(demo: PostgresDemo, namespace: str, resource: str, text: str) -> str:
+    """Wait until a condition has a text, and return the token that follows it."""
+
+    def find() -> re.Match[str] | None:
+        conditions = demo.kubectl_json("get", resource, f"--namespace={namespace}")["status"]["conditions"]
+        messages = " ".join(condition["message"] for condition in conditions)
+        return re.search(rf"{re.escape(text)}.*?freehold.dev/confirm=([\w-]+)", messages)
+
+    demo.wait_for(lambda: find() is not None, f"{resource} to offer a token")
+    match = find()
+    return match[1] if match else ""
+
+
 def _current_primary(demo: PostgresDemo) -> str:
     path = demo.cluster.api.path("postgres.freehold.dev/v1alpha1", "PostgresCluster", "data", "orders")
     return str(demo.cluster.api.request("GET", path).json()["status"]["currentPrimary"])
@@ -236,6 +261,7 @@ STEPS: tuple[Step, ...] = (
     reject_second_owner,
     log_in,
     correct_drift,
+    give_access,
     scale,
     kill_node,
     restore,

@@ -205,6 +205,8 @@ class ClusterData(AtomicStatus):
     """UID of the CloudNativePG Cluster that last reported this system identifier."""
     archive: str | None = None
     """Name of the latest archive that has a backup."""
+    earlier_archives: list[str] | None = None
+    """Names of the last 10 earlier archives of this data. The claims stay valid after a restore from one of them."""
     volume_snapshot: str | None = None
     """Name of the latest VolumeSnapshot of the data volume. Set only without an archive."""
     backup_time: datetime | None = None

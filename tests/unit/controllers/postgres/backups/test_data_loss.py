@@ -1,5 +1,6 @@
 """Lost Clusters, claims, statuses and UIDs. Data is neither garbage-collected nor recreated without a confirmation."""
 
+from copy import deepcopy
 from datetime import timedelta
 
 import pytest
@@ -189,3 +190,63 @@ async def test_copy_of_the_cluster_without_its_volumes_is_reported_and_can_be_re
     confirm(world, "restore")
     await world.run(20)
     _assert_recovered(app)
+
+
+@pytest.mark.slow
+async def test_restore_to_a_time_keeps_claims_and_lockouts_and_a_later_database_waits() -> None:
+    world, app = await _start()
+    archive = current_archive(world.get(CNPG_CLUSTERS))
+    await world.run(5)
+    time, earlier = world.api.clock.isoformat(), deepcopy(world.instance())
+    later = Application(world, "later", "shop")
+    await later.provision("later")
+    world.instance().roles["kv_admin"].login = False
+    world.start()
+    await world.run(2)
+    annotate(world, {"freehold.dev/restore-to": time})
+    await _lose_cluster(world)
+    world.cnpg.archives[archive] = earlier
+    confirm(world, f"restore archive {archive} to ")
+    await world.run(20)
+    _assert_recovered(app)
+    assert world.get(CNPG_CLUSTERS).spec["bootstrap"]["recovery"]["recoveryTarget"] == {
+        "targetTime": time.replace("T", " ")
+    }
+    assert (app.can_log_in("admin"), app.resource and app.resource.status["lockouts"]) == (False, ["role kv_admin"])
+    assert later.condition().startswith("False ExternalObjectMissing")
+    assert "later" not in world.instance().databases
+
+    annotate(world, {"freehold.dev/restore-archive": archive})
+    await _lose_cluster(world)
+    confirm(world, f"restore archive {archive} to ")
+    await world.run(20)
+    _assert_recovered(app)
+
+
+@pytest.mark.slow
+async def test_archive_of_other_data_is_not_covered_by_the_claims() -> None:
+    world, app = await _start()
+    archive = current_archive(world.get(CNPG_CLUSTERS))
+    await _lose_cluster(world)
+    confirm(world, "start with an empty")
+    await world.run(20)
+    annotate(world, {"freehold.dev/restore-archive": archive})
+    await _lose_cluster(world)
+    confirm(world, f"restore archive {archive} to its end, whose databases must then be adopted")
+    await world.run(20)
+    assert app.condition().startswith("False ResourceAlreadyExists")
+
+
+@pytest.mark.slow
+async def test_restore_that_cannot_work_is_not_offered() -> None:
+    world, _ = await _start()
+    await _lose_cluster(world)
+    for annotation, value, problem in (
+        ("restore-to", "2026-09-30 02:15", "use a time with its zone"),
+        ("restore-to", "2000-01-01T00:00:00Z", "the archive has nothing before"),
+        ("restore-to", "2999-01-01T00:00:00Z", "is in the future"),
+        ("restore-archive", "other", "use one of orders-"),
+    ):
+        annotate(world, {f"freehold.dev/{annotation}": value})
+        await world.run(0)
+        assert (problem in world.condition("Ready"), len(world.get().status["offeredTokens"])) == (True, 2)

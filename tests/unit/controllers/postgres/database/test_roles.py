@@ -136,8 +136,9 @@ async def test_membership_granted_with_sql_is_revoked_without_ending_sessions(ap
     assert app.ready
 
 
-async def test_role_dropped_with_sql_is_created_again_with_its_attributes(app: Application) -> None:
+async def test_role_lost_on_another_timeline_is_created_again_with_its_attributes(app: Application) -> None:
     await apply(app, roles=[ETL])
+    app.world.instance().system_identifier += 1
     del app.world.instance().roles["etl"]
     app.world.start()
     await app.world.run(2 * SECONDS)

@@ -12,7 +12,6 @@ from freehold.api.resource import ResourceType
 from freehold.kube.objects import CONFIG_MAPS, SECRETS, Object
 from freehold.postgres.api.children import CNPG_DATABASES
 from freehold.postgres.api.common import DATABASES
-from tests.harness.fakes.cnpg.instance import METRICS_CONNECT
 from tests.harness.fakes.cnpg.world import RESYNC, PostgresWorld
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS, Application
 
@@ -93,7 +92,7 @@ async def test_changes_to_a_neighbor_do_not_delay_the_resync(app: Application) -
     world, other = app.world, Application(app.world, "other")
     await other.provision("other")
     grants = set(world.instance().databases["kv"].grants)
-    world.instance().databases["kv"].grants &= {METRICS_CONNECT}
+    world.instance().databases["kv"].grants = {grant for grant in grants if grant[0] == "DATABASE"}
     await world.run(RESYNC // 2)
     other.annotate("freehold.dev/reconcile-now", "changed")
     await world.run(RESYNC // 2)

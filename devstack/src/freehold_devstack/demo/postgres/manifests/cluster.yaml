@@ -8,4 +8,5 @@ spec:
   connectionPooler: {enabled: true, readOnly: false}
   backup: {enabled: true, schedule: "0 2 * * *"}
   allowedNamespaces: [shop, billing]
+  allowedRoleOptions: [additionalRoles]
   clusterDeletionPolicy: Delete

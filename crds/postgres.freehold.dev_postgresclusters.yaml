@@ -753,6 +753,12 @@ spec:
                   archive:
                     type: string
                     description: Name of the latest archive that has a backup.
+                  earlierArchives:
+                    items:
+                      type: string
+                    type: array
+                    description: Names of the last 10 earlier archives of this data. The claims stay valid after a restore
+                      from one of them.
                   volumeSnapshot:
                     type: string
                     description: Name of the latest VolumeSnapshot of the data volume. Set only without an archive.

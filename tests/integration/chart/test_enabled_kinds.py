@@ -36,7 +36,7 @@ from tests.harness.tenants.tenant import DEADLINE, Tenant
 from tests.integration.chart.helpers.account import PASSWORD, SEED
 
 ALWAYS = {"Claim", "ProviderConfig"}
-POSTGRES = {"PostgresCluster", "PostgresClusterClass", "PostgresDatabase"}
+POSTGRES = {"PostgresCluster", "PostgresClusterClass", "PostgresDatabase", "PostgresRole"}
 COMPUTE = {"ResourceMonitor", "Warehouse"}
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 DATABASE_CRD = f"{CRDS}/databases.snowflake.freehold.dev"

@@ -26,7 +26,7 @@ from tests.harness.processes.webhook import (
 )
 
 INSTALLED = {
-    *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase"),
+    *("Claim", "ProviderConfig", "PostgresClusterClass", "PostgresCluster", "PostgresDatabase", "PostgresRole"),
     *(each.resource.kind for each in parent_kinds(KINDS.values())),
 }
 """The kinds that these tests create or that the webhook watches."""

@@ -6,6 +6,7 @@ import re
 
 from freehold.api.notices import NOTICE_REASONS
 from freehold.api.reasons import RETRYABLE, WAITING, Reason
+from freehold.postgres.cnpg.lockouts import Change
 from freehold_controllers.common import status
 from tests.harness.paths import ROOT
 
@@ -31,7 +32,8 @@ NOT_REASONS = {
     *("NotIn", "ObjectStore", "Pending", "Pooler", "PostgresCluster", "PostgresClusterClass"),
     *("PostgresDatabase", "PreferNoSchedule", "Provisioning", "Quantity", "Retain", "ScheduleAnyway"),
     *("ScheduledBackup", "True", "Upgrading", "VolumeSnapshot", "PersistentVolumeClaim", "Warning"),
-    *("Job", "Service", "Keep", "Terminate"),
+    *("Job", "Service", "Keep", "Terminate", "PostgresRole", "Read", "Write"),
+    *Change,
 }
 """Capitalized literals in the PostgreSQL sources that are kinds, phases or field values, not reasons."""
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -49,7 +49,7 @@ from freehold_controllers.postgres.database.inputs import ClusterInputs
 from freehold_controllers.postgres.database.retained import disable_retained_roles
 from freehold_controllers.postgres.role import reconciler as roles
 from freehold_controllers.postgres.role.context import RoleResource, read_offers
-from freehold_controllers.postgres.schedule import RETRY_INTERVAL, delay_until
+from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from freehold_controllers.postgres.watches import list_cluster_databases, list_cluster_roles
 from freehold_controllers.runtime.worker import ReconcileOutcome, Result
 
@@ -110,10 +110,11 @@ async def reconcile_dependents(
         recorded = (seen, resource.resource.resource_version) if may_skip else None
         deps.tracker.finish(obj.key, recorded, deps.now, retry=resource.status.retry)
     has_ended = await _end_former_access(cluster)
+    deps.tracker.expect_access_change(key, _next_access_change(role_resources, database_resources))
     if failed:
         raise next(iter(failed.values()))
     retry_delay = deps.tracker.retry_delay(key, deps.now) or (None if has_ended else RETRY_INTERVAL)
-    delays = list(filter(None, (retry_delay, _access_delay(role_resources, database_resources))))
+    delays = list(filter(None, (retry_delay, deps.tracker.access_delay(key, deps.now))))
     if isinstance(result, Result):
         delays += filter(None, (deps.tracker.resync_delay(key, deps.now), result.interval))
     return Result(interval=min(delays)) if delays else result
@@ -139,8 +140,8 @@ async def _request_roles(
             await logins.enforce_role_list(resource)
 
 
-def _access_delay(people: Sequence[RoleResource], owners: Sequence[DatabaseResource]) -> timedelta | None:
-    """Return the time until an entry ends, or is affected by a status that was just written. None if none is."""
+def _next_access_change(people: Sequence[RoleResource], owners: Sequence[DatabaseResource]) -> datetime | None:
+    """Return the time at which the next entry ends, or the present if a database has just got or lost a level."""
     if not people:
         return None
     cluster = people[0].cluster
@@ -148,11 +149,10 @@ def _access_delay(people: Sequence[RoleResource], owners: Sequence[DatabaseResou
         {name: offer.applied for name, offer in offers.items()}
         for offers in (people[0].offers, read_offers(cluster, owners))
     )
-    now = cluster.deps.now
     times = [until for resource in people for until in resource.expiries]
     if before != after:
-        times.append(now)
-    return delay_until(min(times), now) if times else None
+        times.append(cluster.deps.now)
+    return min(times, default=None)
 
 
 async def _end_former_access(cluster: ClusterContext) -> bool:

@@ -40,6 +40,7 @@ class _ClusterSchedule:
     resync_at: datetime
     databases: set[Key] = field(default_factory=set)
     retained_roles_inputs: object = None
+    access_changes_at: datetime | None = None
 
 
 class DatabaseSchedule(DependencyTracker):
@@ -91,6 +92,16 @@ class DatabaseSchedule(DependencyTracker):
         times = [last.retry_at for last in self._reconciled(cluster) if last.retry_at]
         return max(min(times) - now, _MIN_DELAY) if times else None
 
+    def expect_access_change(self, cluster: Key, time: datetime | None) -> None:
+        """Record the next time at which the access of a PostgresRole on the cluster changes without an event."""
+        if schedule := self._clusters.get(cluster):
+            schedule.access_changes_at = time
+
+    def access_delay(self, cluster: Key, now: datetime) -> timedelta | None:
+        """Return a delay that the jitter of the work queue does not extend beyond that time, or None without one."""
+        time = self._clusters[cluster].access_changes_at if cluster in self._clusters else None
+        return max((time - now) * (1 - _EARLY_FRACTION), _MIN_DELAY) if time else None
+
     def resync_delay(self, cluster: Key, now: datetime) -> timedelta:
         """Return the time until the next resync. Reconciles of single PostgresDatabases do not postpone it."""
         schedule = self._clusters.get(cluster)
@@ -127,11 +138,6 @@ class DatabaseSchedule(DependencyTracker):
             if (last := self._last.get(key)) and last.cluster == cluster:
                 self.forget(key)
                 del self._last[key]
-
-
-def delay_until(time: datetime, now: datetime) -> timedelta:
-    """Return a delay that the jitter of the work queue does not extend beyond a time. A reconcile then asks again."""
-    return max((time - now) * (1 - _EARLY_FRACTION), _MIN_DELAY)
 
 
 def _is_near(due: datetime, now: datetime, interval: timedelta) -> bool:

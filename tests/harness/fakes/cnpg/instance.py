@@ -40,6 +40,7 @@ class Role:
     password: str | None = None
     privileged: bool = False
     attributes: RoleAttributes = field(default_factory=RoleAttributes)
+    comment: str = ""
     transaction_id: int = field(default=0, compare=False)
 
 

@@ -133,6 +133,7 @@ def _catalog_role(role: Role, name: str, instance: Instance) -> catalog.CatalogO
         in_roles=sorted(role.attributes.in_roles),
         has_stale_sessions=not role.login and any(name in each.sessions for each in instance.databases.values()),
         has_password=role.password is not None,
+        comment=role.comment,
         has_maintenance_access=("DATABASE", "", "", name, "CONNECT") in instance.databases["postgres"].grants,
     )
 
@@ -171,6 +172,8 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
             if instance.databases[name].sessions and "(FORCE)" not in options:
                 raise SqlError("55006")
             del instance.databases[name]
+        case ["CREATE" | "COMMENT", *_] | ["ALTER", "ROLE", _, "WITH", "PASSWORD", "NULL"]:
+            _change_role(instance, statement)
         case ["DROP", "ROLE", role]:
             _drop_role(instance, role)
         case ["REASSIGN", "OWNED", "BY", role, "TO", new_owner]:
@@ -183,8 +186,6 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
             altered.login = attribute == "LOGIN"
             altered.transaction_id = 1 + max(each.transaction_id for each in instance.roles.values())
             altered.password = None if options == ["PASSWORD", "NULL"] else altered.password
-        case ["ALTER", "ROLE", role, "WITH", "PASSWORD", "NULL"]:
-            instance.roles[role].password = None
         case ["ALTER", "ROLE", role, "IN", "DATABASE", name, *change]:
             _change_parameter(instance.databases[name], role, *change)
         case ["SELECT", *_]:
@@ -192,6 +193,16 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
         # A DO block changes the privileges on existing objects, which the fake does not have.
         case [command, *_] if command not in ("DO", "LOCK", "SET"):
             _grant(database, statement)
+
+
+def _change_role(instance: Instance, statement: str) -> None:
+    match statement.split():
+        case ["CREATE", "ROLE", role, "NOLOGIN"]:
+            instance.roles[role] = Role(instance.next_oid(), login=False)
+        case ["COMMENT", "ON", "ROLE", role, *_]:
+            instance.roles[role].comment = statement.split("'")[1]
+        case ["ALTER", "ROLE", role, "WITH", "PASSWORD", "NULL"]:
+            instance.roles[role].password = None
 
 
 def _drop_role(instance: Instance, role: str) -> None:

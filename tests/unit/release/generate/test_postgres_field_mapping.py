@@ -27,12 +27,14 @@ UNMAPPED_FIELDS = {
         for field in (
             *("class", "clusterDeletionPolicy", "adoptionPolicy", "postgresMajorUpgradeConfig.allow"),
             *("postgresMajorUpgradeConfig.strategy", "allowedNamespaces", "paused"),
-            *("allowedExtensions", "allowedAdoptions", "allowedRoleOptions"),
+            *("allowedExtensions", "allowedAdoptions", "allowedRoleOptions", "acceptedRoles", "privilegedRoles"),
         )
     ),
     *(("PostgresDatabase", field) for field in ("paused", "databases[].adoptionPolicy", "databases[].secrets")),
     ("PostgresDatabase", "databases[].deletionPolicy"),
     ("PostgresDatabase", "databases[].sessionsOnRotation"),
+    ("PostgresDatabase", "databases[].allowedAccess"),
+    *(("PostgresRole", field) for field in ("clusterRef", "databases", "monitor", "secret", "paused")),
     *(("PostgresDatabase", f"databases[].{field}") for field in ("parameters", "roles[].parameters", "roles[].secret")),
 }
 """Fields that only control Freehold's behavior, or that it applies without CloudNativePG."""

@@ -10,6 +10,7 @@ from enum import IntEnum
 
 from freehold.api.annotations import FINALIZER, IN_USE
 from freehold.api.common import NOT_FOUND, UNDECLARED_COLUMN, UNDECLARED_MEMBERS_COLUMN, Condition, WaitingFor
+from freehold.api.notices import UNDECLARED_ACCESS
 from freehold.api.reasons import WAITING, Reason
 from freehold.api.resource import Domain, ResourceType
 from freehold.base.identifiers import InvalidName, split_exact
@@ -339,6 +340,8 @@ def _other_symptoms(
             yield Symptom(Severity.WARNING, each.reason, each.message, each.last_transition_time)
         elif each.type == status.NOTICE:
             for notice in resource.status.get("notices") or ():
-                yield Symptom(Severity.NOTICE, notice["reason"], notice["message"], each.last_transition_time)
+                has_alert = notice["reason"] in (Reason.LOCKOUT_KEPT, UNDECLARED_ACCESS)
+                severity = Severity.WARNING if has_alert else Severity.NOTICE
+                yield Symptom(severity, notice["reason"], notice["message"], each.last_transition_time)
         elif each.reason == Reason.SECRET_NOT_PROTECTED:
             yield Symptom(Severity.NOTICE, each.reason, each.message, each.last_transition_time)

@@ -35,8 +35,10 @@ from freehold_controllers.postgres.children import ChildClient
 from freehold_controllers.postgres.cluster import data_loss, delete
 from freehold_controllers.postgres.cluster.context import ClusterReconcileContext, Provisioner
 from freehold_controllers.postgres.context import PostgresDependencies
+from freehold_controllers.postgres.schedule import RETRY_INTERVAL
 from freehold_controllers.postgres.status import AVAILABLE, CONVERGED, PAUSED
 from freehold_controllers.runtime.worker import Forget, ReconcileOutcome, Result, RetryableError
+from freehold_controllers.runtime.workqueue import RETRY_BACKOFF
 
 
 class ClusterReconciler:
@@ -53,7 +55,11 @@ class ClusterReconciler:
             result = await self._reconcile_cluster(key)
         except RetryableError:
             await self._provisioner.reconcile_databases(self._deps, self._children, key, Result())
-            raise
+            # The backoff of a failing step, such as a pooler, must not delay the end of a person's access.
+            delay = self._deps.tracker.access_delay(key, self._deps.now)
+            if delay is None or delay.total_seconds() > RETRY_BACKOFF.maximum:
+                raise
+            return Result(interval=min(delay, RETRY_INTERVAL))
         return await self._provisioner.reconcile_databases(self._deps, self._children, key, result)
 
     async def _reconcile_cluster(self, key: Key) -> ReconcileOutcome:

@@ -59,6 +59,7 @@ def gate(cluster: CliCluster, folder: Path, manifest: Manifest) -> tuple[set[str
     plan = orjson.loads(result.stdout)
     sections = {"dropsData": "drops-data", "removesProtection": "removes-protection", "raisesCost": "raises-cost"}
     classes = {name for section, name in sections.items() if plan[section]}
+    classes |= {change["class"] for change in plan["access"]}
     return classes.union(*(unknown["mayHide"] for unknown in plan["unknown"])), result.exit_code
 
 

@@ -15,7 +15,7 @@ from tests.harness.fakes.cnpg.real_server import RealPrimary
 from tests.harness.fakes.cnpg.world import CLUSTER, PostgresWorld
 from tests.harness.polling import until
 from tests.harness.processes.postgres import PostgresServer, run_standby
-from tests.integration.postgres.test_shared_cluster import Tenant, is_terminated, major, primary, world
+from tests.integration.postgres.tenants import Tenant, is_terminated, major, primary, world
 from tests.unit.controllers.postgres.scenarios.application import SETTLE_SECONDS
 
 __all__ = ["major", "primary", "world"]

@@ -147,6 +147,9 @@ class _InstanceManager(Instance):
         applied = cluster.status.get("managedRolesStatus", {}).get("passwordStatus", {})
         changes = dict(self._primary.run("SELECT rolname, xmin::text::bigint FROM pg_authid"))
         self._memberships = self._primary.run(_MEMBERSHIPS)
+        if changing := [item["name"] for item in roles if self._items.get(item["name"], item) != item]:
+            first_report = {"byStatus": {"pending-reconciliation": changing}}
+            api.edit(CNPG_CLUSTERS, cluster, {"status": {"managedRolesStatus": first_report}})
         errors = {}
         for item in roles:
             name = item["name"]

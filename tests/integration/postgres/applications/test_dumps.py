@@ -89,7 +89,7 @@ async def test_dump_has_the_data_and_sequences_of_all_schemas(site: Site, secret
 
 
 async def test_owner_restores_its_own_dump_with_the_privileges(site: Site) -> None:
-    await site.declare()
+    await site.declare(extensions=[])
     owner = site.pod(OWNER)
     owner.sql("CREATE TABLE users (id int, hash text); INSERT INTO users VALUES (1, 'x')")
     owner.run(PG_DUMP.block("sh"))

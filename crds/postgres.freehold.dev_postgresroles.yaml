@@ -300,6 +300,10 @@ spec:
                 format: date-time
                 type: string
                 description: Time at which the controller first saw that spec.paused is true.
+              readySpecHash:
+                type: string
+                description: Hash of the spec that was last applied, apart from spec.paused. A paused resource is Ready only
+                  for that spec.
               phase:
                 type: string
                 description: One-word summary of the resource's state.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from freehold.api.notices import NOTICE_REASONS
+from freehold.api.notices import NOTICE_REASONS, UNDECLARED_ACCESS
 from freehold.api.reasons import RETRYABLE, WAITING, Reason
 from freehold.postgres.cnpg.lockouts import Change
 from freehold_controllers.common import status
@@ -69,7 +69,7 @@ def test_every_postgres_condition_and_reason_is_documented() -> None:
     literals = {word for path in sources for word in re.findall(r'"([A-Z]+[a-z][A-Za-z]+)"', path.read_text())}
     documented = documented_names((ROOT / "docs/reference/postgresql-reasons.md").read_text())
     assert not literals - documented - NOT_REASONS
-    assert not documented - literals - set(Reason) - documented_names(PAGE, "Conditions")
+    assert not documented - literals - {*Reason, UNDECLARED_ACCESS} - documented_names(PAGE, "Conditions")
 
 
 def test_every_annotation_is_documented() -> None:
@@ -78,7 +78,7 @@ def test_every_annotation_is_documented() -> None:
         path.read_text()
         for folder in ("shared", "controllers", "webhook", "cli")
         for path in ROOT.glob(f"{folder}/src/**/*.py")
-        if "postgres" not in path.parts
+        if "postgres" not in path.relative_to(ROOT).parts
     ]
     pages = PAGE + (ROOT / "docs/guides/postgresql.md").read_text()
     used = {word for text in sources for word in re.findall(r'"freehold\.dev/([a-z-]+)"', text)}

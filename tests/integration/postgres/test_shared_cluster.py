@@ -555,7 +555,7 @@ async def test_foreign_reader_is_a_notice_without_an_event(tenant: Tenant) -> No
 
 
 async def test_notice_stays_while_it_cannot_be_checked(tenant: Tenant) -> None:
-    tenant.primary.run(f"CREATE ROLE {tenant.name}_vault IN ROLE {tenant.name}_ro")
+    tenant.primary.run(f"CREATE ROLE {tenant.name}_vault LOGIN IN ROLE {tenant.name}_ro")
     await tenant.resync()
     tenant.app.declare(tenant.name, readOnlyRole=True, extensions=["dblink"])
     await tenant.resync()

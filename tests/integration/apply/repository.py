@@ -95,7 +95,9 @@ class Repository:
         return bool(self.sql(f"SHOW ROLES LIKE '{name}'"))
 
     def writes(self, since: int) -> list[str]:
-        return [entry.text for entry in self.tenant.emulator.statements(since=since) if not entry.is_read_only]
+        """Return the write statements on the objects of this test. The resources of earlier ones may still retry."""
+        texts = (entry.text for entry in self.tenant.emulator.statements(since=since) if not entry.is_read_only)
+        return [text for text in texts if self.named("X_") in text]
 
     def deny(self, operation: str, resource: str, condition: str) -> None:
         """Make the API server deny some requests of users, in place of those of the last call.

@@ -78,6 +78,9 @@ def judge_progress(estate: Estate, summary: Summary, goal: Goal) -> Progress:
     """
     states = {state.key: state for state in estate.resources if state.key in goal.applied or state.key in goal.deleted}
     paused = {key for key, state in states.items() if _waits_for_resume(state)}
+    # The deletion of a role waits for that of its paused RoleAccess.
+    causes = (cause for problem in summary.problems if problem.severity < Severity.NOTICE for cause in problem.causes)
+    paused.update([key for cause in causes if paused & set(cause.resources) for key in cause.blocked if key in states])
     failed, pending = _find_reasons(summary, {key: state for key, state in states.items() if key not in paused})
     unfinished = {key: "Deleting" for key in goal.deleted if key in states and key not in paused}
     revoking = {key: state.pending_revoke for key, state in states.items() if state.pending_revoke}

@@ -160,7 +160,9 @@ def test_released_claim_is_bound_again_without_an_adoption(upgrade: Upgrade) -> 
 def test_snapshot_opens_and_shows_no_change(upgrade: Upgrade) -> None:
     text = (folder_of(upgrade.release) / SNAPSHOT_FILE).read_text()
     earlier = load_snapshot(text)
-    assert list(compare(earlier, upgrade.snapshot).access) == []
+    changes = {(change.subject, *change.privileges) for change in compare(earlier, upgrade.snapshot).access}
+    # Today's emulator rebuilds the account, and its ACCOUNTADMIN has a privilege that Snowflake has added since.
+    assert changes <= {("ACCOUNTADMIN", "EXECUTE AGENT TASK ON ACCOUNT")}
     # A reader ignores unknown fields, so a renamed one would be lost in silence.
     lost = changed_paths(json.loads(text), json.loads(dump_snapshot(earlier)))
     assert set(lost) <= {"snapshotVersion"}

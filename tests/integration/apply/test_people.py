@@ -61,9 +61,9 @@ def test_checkout_without_the_last_apply_is_refused_until_it_pulls(repository: R
     stale.apply()
     assert not repository.has_role("X_NEW")
 
-    old_hash = re.findall(r"--overwrite (\w+)", output)[0]
-    new_hash = re.findall(r"--overwrite (\w+)", repository.start(None, "--overwrite", old_hash).finish(1))[0]
-    repository.start(None, "--overwrite", new_hash).finish()
+    old_hash = re.findall(r"--override (\w+)", output)[0]
+    new_hash = re.findall(r"--override (\w+)", repository.start(None, "--override", old_hash).finish(1))[0]
+    repository.start(None, "--override", new_hash).finish()
     assert repository.has_role("X_NEW")
 
 

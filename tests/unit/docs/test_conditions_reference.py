@@ -18,6 +18,7 @@ INTERNAL_KEYS = {
     *("claim", "in-use", "holder", "owner", "owner-uid", "retained-from", "extensions", "schemas", "rotated"),
     *("controller", "assignment", "assignment-uid", "draining", "watch-namespaces", "rate-shares", "lock", "lock-data"),
     *("emulator", "shard", "phase", "grantee", "bulk-grantee", "previous-version", "database", "role", "labels"),
+    "last-apply",
     "marker",
     "retained-role",
     "role-check",

@@ -192,6 +192,7 @@ KNOWN_ANNOTATIONS = frozenset(
         WATCH_NAMESPACES_ANNOTATION,
         SHARES_ANNOTATION,
         LOCK_DATA_ANNOTATION,
+        LAST_APPLY_ANNOTATION,
     }
 )
 """Admission warns about any other `freehold.dev/*` annotation."""

@@ -18,7 +18,7 @@ SEED = os.environ.get("MODEL_SEED", "0")
 HISTORIES = max(int(os.environ.get("MODEL_RUNS", "0")) // 25, 5)
 STEPS = 30
 SITUATIONS = (
-    *("no record", "own apply", "same commit", "same files", "shallow", "empty plan", "overwrite", "refused"),
+    *("no record", "own apply", "same commit", "same files", "shallow", "empty plan", "override", "refused"),
     *("killed", "overtaken", "exit code 0", "exit code 1", "exit code 3"),
 )
 HISTORIES_FOR_ALL_SITUATIONS = 40

@@ -49,7 +49,7 @@ class Run:
     log: list[str]
     planned: Specs
     previous: Run | None
-    overwrites: bool = False
+    overrides: bool = False
     output: io.StringIO = field(default_factory=io.StringIO)
     shown: str = ""
     written: list[str] = field(default_factory=list)
@@ -219,10 +219,10 @@ class World:
         self.apply(pipeline)
 
     def apply(self, clone: Clone) -> None:
-        """Run the command. After a refusal, the user sometimes overwrites the last apply."""
+        """Run the command. After a refusal, the user sometimes overrides the last apply."""
         fate = self.random.choice(["none"] * 3 + ["late", "late", "race", "race", "race", "kill", "kill"])
         run, _ = self.run(clone, "none" if self.running[1:] else fate)
-        if (hashes := re.findall(r"--overwrite (\w+)", run.text)) and self.random.random() < 0.5:
+        if (hashes := re.findall(r"--override (\w+)", run.text)) and self.random.random() < 0.5:
             self.run(clone, "none", hashes[0])
 
     # --- A run of the command ---
@@ -231,9 +231,9 @@ class World:
         with chdir(clone.folder), redirect_stdout(output), redirect_stderr(output):
             return int(_COMMAND.main(list(arguments), standalone_mode=False) or 0)
 
-    def run(self, clone: Clone, fate: str, overwrite: str = "") -> tuple[Run, int | None]:
+    def run(self, clone: Clone, fate: str, override: str = "") -> tuple[Run, int | None]:
         """Run the command and judge it. The exit code of a killed run is None."""
-        run = Run(clone, clone.files, clone.branch, clone.log(), self.cluster.specs, self.last, bool(overwrite))
+        run = Run(clone, clone.files, clone.branch, clone.log(), self.cluster.specs, self.last, bool(override))
         fatal_write = self.random.choice((0, 1, 1, 1, 2, 2, 3))
         requests: list[None] = []
 
@@ -259,7 +259,7 @@ class World:
             "--verbose",
             "--allow-mass-deletion",
             "--timeout=2s",
-            *(["--overwrite", overwrite] if overwrite else []),
+            *(["--override", override] if override else []),
         ]
         self.running.append(run)
         code = None
@@ -298,13 +298,13 @@ class World:
             run.late_writes += 1
             assert run.late_writes == 1, "an overtaken run goes on"
         last = run.previous
-        if last and last.clone is not run.clone and not (run.clone.is_shallow or run.overwrites):
+        if last and last.clone is not run.clone and not (run.clone.is_shallow or run.overrides):
             known = [to_specs(self.history.commits[commit].files).get(name) for commit in run.log]
             assert to_specs(last.files).get(name) in known, f"{name} undoes an apply that the checkout lacks"
 
     def _judge_run(self, run: Run, code: int | None) -> None:
         is_empty = run.planned == to_specs(run.files)
-        permission = "empty plan" if is_empty else run.find_permission() or ("overwrite" if run.overwrites else "")
+        permission = "empty plan" if is_empty else run.find_permission() or ("override" if run.overrides else "")
         self.reached[permission or "refused"] += 1
         assert (_REFUSAL in run.text) == (not permission), f"{permission or 'no permission'}: {run.text}"
         if is_empty or not permission:
@@ -329,7 +329,7 @@ class World:
             self.stray()
         self.reconcile()
         run, code = self.run(self.people[0], "none")
-        if hashes := re.findall(r"--overwrite (\w+)", run.text):
+        if hashes := re.findall(r"--override (\w+)", run.text):
             run, code = self.run(self.people[0], "none", hashes[0])
         assert code == 0, run.text
 

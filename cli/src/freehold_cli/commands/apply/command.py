@@ -146,7 +146,7 @@ async def _check(change: Change, options: ApplyOptions, kube: KubeClient) -> tup
             change, refusals = await try_change(kube, change, force=options.force_conflicts)
     last = change.last
     checkout = change.checkout
-    if last and not (change.is_empty or options.overwrite == last.source.hash or checkout.has_apply(last.source)):
+    if last and not (change.is_empty or options.override == last.source.hash or checkout.has_apply(last.source)):
         refusals += describe_missing_apply(last, checkout.source, max(utc_now(), last.time))
     return change, refusals
 

@@ -35,7 +35,7 @@ class ApplyOptions:
     allow_mass_deletion: Annotated[
         bool, typer.Option("--allow-mass-deletion", help="Allow the deletion of more than half of the resources.")
     ] = False
-    overwrite: Annotated[
+    override: Annotated[
         str | None,
         typer.Option(
             metavar="HASH", help="Apply although this checkout lacks the last apply. The refusal shows its hash."

@@ -32,7 +32,7 @@ def describe_missing_apply(last: Record, own: Source, now: datetime) -> list[str
         remedy = "ask for those files to be committed and pushed, and run `git pull`"
     return [
         f"this checkout lacks the last apply, so the plan may undo it: {last.describe(now)}",
-        f"{remedy}. If the plan undoes nothing or is meant to, add `--overwrite {last.source.hash}`",
+        f"{remedy}. If the plan undoes nothing or is meant to, add `--override {last.source.hash}`",
         "if a leaver cannot wait, run `ALTER USER name SET DISABLED = TRUE` in Snowflake. Freehold keeps that lock-out",
     ]
 

@@ -19,15 +19,18 @@ SETTINGS = (
 )
 """The top-level fields that an environment can override for its account."""
 
-_FORMS = {
-    "account": (r"[A-Za-z0-9_][A-Za-z0-9_-]*", "write ORGANIZATION-ACCOUNT, or the locator without its region"),
-    "applySet": (r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", "use lower-case letters, digits and -"),
-    "folder": (
-        r"(?!(keys|gitops)$)[A-Za-z0-9][A-Za-z0-9._-]*",
-        "name a folder of its own beside the platform file, such as manifests-dev",
-    ),
+_PATTERNS = {
+    "account": re.compile(r"[A-Za-z0-9_][A-Za-z0-9_-]*"),
+    "applySet": re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
+    "folder": re.compile(r"(?!(keys|gitops)$)[A-Za-z0-9][A-Za-z0-9._-]*"),
 }
-"""The pattern of each setting that is no field of a resource, and the remedy."""
+"""The pattern of each setting that is no field of a resource."""
+
+_REMEDIES = {
+    "account": "write ORGANIZATION-ACCOUNT, or the locator without its region",
+    "applySet": "use lower-case letters, digits and -",
+    "folder": "name a folder of its own beside the platform file, such as manifests-dev",
+}
 
 
 @dataclass(frozen=True)
@@ -142,10 +145,10 @@ def _text(settings: Node, key: str, environments: Sequence[str]) -> str | None:
 
 
 def _build_account(settings: Node, own: list[str], every: list[str], problems: list[Problem]) -> Account:
-    texts = {key: _text(settings, key, own) for key in (*_FORMS, "namespace")}
-    for key, (pattern, remedy) in _FORMS.items():
+    texts = {key: _text(settings, key, own) for key in (*_PATTERNS, "namespace")}
+    for key, remedy in _REMEDIES.items():
         text = texts[key]
-        if text is not None and not re.fullmatch(pattern, text):
+        if text is not None and not _PATTERNS[key].fullmatch(text):
             problems.append(settings.get(key).problem(f"{text!r} is invalid; {remedy}"))
             texts[key] = None
     return Account(

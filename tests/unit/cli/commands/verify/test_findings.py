@@ -345,7 +345,9 @@ async def test_only_a_refusal_of_the_last_statement_confirms_a_safeguard(
     await connection.execute(sql.keywords("CREATE DATABASE RUN_D"))
     (probe,) = (each for each in PROBES if each.question == "DROP of an attached join policy")
     async with reader_on(connection, ACCOUNT_FACTS) as reader:
-        result = await run_probe(GuardedAccount(reader, LIMITS), probe, ("RUN_D", "PUBLIC"), {"role": "R", "user": "U"})
+        result = await run_probe(
+            GuardedAccount(reader, LIMITS), probe, ("RUN_D", "PUBLIC"), {"role": "R", "user": "U", "warehouse": "W"}
+        )
     assert (result.answer, result.failed) == (answer, failed)
 
 

@@ -6,7 +6,6 @@ this one has that result, and that no other has changed.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import count
@@ -153,9 +152,12 @@ def _find_placeholders(first: Fields, second: Fields, beside: Account, new: Acco
         return {}
     own, other = (set(_names(file)) for file in (first, second))
     only_other = other - own
-    word = re.compile(rf"(?<![^_]){re.escape(beside.environments[0])}(?![^_])")
-    candidates = (name for name in own - other if word.sub(new.environments[0], name) in only_other)
-    return {name: word.sub(PLACEHOLDER, name) for name in candidates}
+
+    def with_word(name: str, word: str) -> str:
+        return f"_{name}_".replace(f"_{beside.environments[0]}_", f"_{word}_")[1:-1]
+
+    candidates = (name for name in own - other if with_word(name, new.environments[0]) in only_other)
+    return {name: with_word(name, PLACEHOLDER) for name in candidates}
 
 
 def _names(file: Fields) -> Iterator[str]:

@@ -59,7 +59,7 @@ def rename_back(kind: str) -> list[str]:
 
 
 def create(kind: str) -> list[str]:
-    return [f'CREATE {TYPES[kind]} "OLD"']
+    return [f'CREATE {TYPES[kind]} "OLD"' + (" WAREHOUSE_TYPE = 'STANDARD'" if kind == "Warehouse" else "")]
 
 
 async def replace(estate: Estate, old: Key, spec: dict[str, Any], order: str, annotations: dict[str, str]) -> list[str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from freehold.telemetry.metrics import REGISTRY
 from tests.harness.processes.postgres import SUCCESS
 from tests.integration.postgres.tenants import (
     DENIED,
@@ -47,9 +48,12 @@ async def test_login_with_more_access_is_reported_until_it_is_accepted(
         assert app.condition("Notice").startswith(
             f"True UndeclaredAccess: {name}: {name}_x {description.format(name)};"
         )
+        labels = {"resource_namespace": name, "kind": "PostgresDatabase"}
+        assert REGISTRY.get_sample_value("freehold_resources_with_undeclared_logins", labels) == 1
         app.world.declare(acceptedRoles=[f"{name}_dba"])
         await app.world.run(0)
         assert (app.ready, notice_reasons(app)) == (True, ["AcceptedAccess"])
+        assert REGISTRY.get_sample_value("freehold_resources_with_undeclared_logins", labels) is None
     finally:
         neighbor.primary.run(f"ALTER ROLE {name}_x NOLOGIN")
 
@@ -100,7 +104,7 @@ async def test_membership_of_a_second_grantor_is_revoked(neighbor: Tenant, decla
 async def test_code_of_a_role_never_goes_to_the_owner(neighbor: Tenant, definition: str, description: str) -> None:
     name, app = neighbor.name, neighbor.app
     await neighbor.provision(roles=[{"name": f"{name}_etl"}])
-    neighbor.run(f"GRANT CREATE ON SCHEMA public TO {name}_etl")
+    neighbor.primary.run(f"GRANT CREATE ON SCHEMA public TO {name}_etl", database=name)
     neighbor.run(definition, role="etl")
     owns = f"SELECT count(*) > 0 FROM pg_shdepend WHERE refobjid = '{name}_etl'::regrole AND deptype = 'o'"
     owns += " AND classid <> 'pg_default_acl'::regclass"
@@ -127,7 +131,7 @@ async def test_later_tables_of_a_former_member_of_the_owner_are_private(neighbor
     for in_roles in ([f"{name}_admin"], []):
         neighbor.app.declare(name, readOnlyRole=True, roles=[{"name": f"{name}_etl", "inRoles": in_roles}])
         await neighbor.app.world.run(RETRY_SECONDS)
-    neighbor.run(f"GRANT CREATE ON SCHEMA public TO {name}_etl")
+    neighbor.primary.run(f"GRANT CREATE ON SCHEMA public TO {name}_etl", database=name)
     assert neighbor.run("CREATE TABLE t ()", "SELECT relacl FROM pg_class WHERE relname = 't'", role="etl") == [(None,)]
 
 

@@ -25,5 +25,5 @@ def test_stored_role_is_readable_and_has_a_fixed_name(control_plane: ControlPlan
         "get", "pgrole", "-n", namespace, "--field-selector=spec.clusterRef.name=orders", "-ojson"
     )
     (stored,) = json.loads(listed.stdout)["items"]
-    (parsed,) = PostgresRoleSpec.model_validate(stored["spec"]).databases or ()
-    assert str(parsed.until) == "2027-02-01 17:00:00+01:00"
+    parsed = PostgresRoleSpec.model_validate(stored["spec"]).databases or []
+    assert [str(access.until) for access in parsed] == ["2027-02-01 17:00:00+01:00"]

@@ -52,7 +52,7 @@ class FakeSqlClient:
                 *(("DATABASE", name, *astuple(_catalog_object(each))) for name, each in databases),
                 *(("ROLE", name, *astuple(_catalog_role(each, name, instance))) for name, each in roles),
             ]
-        schemas = list(dict.fromkeys(re.findall(r"\bE'(\w*)'", query.text)))
+        schemas = list(dict.fromkeys(re.findall(r"\bE'([\w:]*)'", query.text)))
         if "WITH logins AS" in query.text or query == owned_objects.build_definer_objects_query(schemas):
             return []
         if query == owned_objects.build_dependencies_query(schemas):

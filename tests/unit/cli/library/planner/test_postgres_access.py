@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -9,6 +10,8 @@ import orjson
 import pytest
 import yaml
 
+from freehold.kube.errors import Forbidden
+from tests.harness.clients.gate import Gate
 from tests.unit.cli.cluster import CliCluster
 from tests.unit.cli.library.planner.test_postgres import class_, databases, manifest, postgres, store
 
@@ -109,3 +112,33 @@ def test_access_lists_the_logins_with_their_levels(cluster: CliCluster) -> None:
     assert "PostgresRole a/kim" in cluster.run("access", "postgres", "kvstore").stdout
     missing = cluster.run("access", "postgres", "kvstor")
     assert (missing.exit_code, "did you mean kvstore" in missing.stderr) == (1, True)
+
+
+@pytest.mark.parametrize(
+    ("after", "classes"),
+    [
+        ([postgres(**ALLOWED), kvstore(roles=[{"name": "job"}])], {"loses-access"}),
+        ([postgres(**ALLOWED), kvstore(), kim()], {"loses-access"}),
+        ([postgres(**ALLOWED), kvstore(roles=[{"name": "job"}]), kim("Write")], {"gains-access"}),
+    ],
+)
+def test_access_is_compared_without_a_cluster(tmp_path: Path, after: list[Manifest], classes: set[str]) -> None:
+    def in_one_namespace(manifests: list[Manifest]) -> list[Manifest]:
+        return list(
+            yaml.safe_load_all(re.sub(r"namespace: (a|shop)\b", "namespace: 'n'", yaml.safe_dump_all(manifests)))
+        )
+
+    base = [postgres(**ALLOWED), kvstore(roles=[{"name": "job"}]), kim()]
+    plan = Gate(tmp_path, in_one_namespace(base)).check(in_one_namespace(after)).json
+    hidden = {risk for unknown in plan["unknown"] for risk in unknown["mayHide"]}
+    assert hidden | {change["class"] for change in plan["access"]} == classes
+
+
+def test_cluster_that_allows_less_is_a_loss_if_its_users_cannot_be_listed(cluster: CliCluster, tmp_path: Path) -> None:
+    def forbid(verb: str, plural: str, _name: str) -> None:
+        if verb == "list" and plural in ("postgresdatabases", "postgresroles"):
+            raise Forbidden(403, "Forbidden", "no")
+
+    store(cluster, class_(), postgres(**ALLOWED), kvstore())
+    cluster.kube.before_request = forbid
+    assert review(cluster, tmp_path, [postgres(**ALLOWED | {"allowedNamespaces": []})]) == ([], {"loses-access"})

@@ -205,7 +205,7 @@ async def test_restore_to_a_time_keeps_claims_and_lockouts_and_a_later_database_
     await world.run(2)
     annotate(world, {"freehold.dev/restore-to": time})
     await _lose_cluster(world)
-    world.cnpg.archives[archive] = earlier
+    world.cnpg.archives[str(archive)] = earlier
     confirm(world, f"restore archive {archive} to ")
     await world.run(20)
     _assert_recovered(app)

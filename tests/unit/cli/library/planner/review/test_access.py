@@ -485,7 +485,7 @@ def _random_specs(chance: random.Random, earlier: Specs) -> Specs:
 def test_random_commits(seed: int, listings: str, monkeypatch: pytest.MonkeyPatch) -> None:
     if listings == "by grantee":
         monkeypatch.setattr(reader, "_MAX_OBJECTS_WITH_SYSADMIN", -100)
-        monkeypatch.setattr(reader, "FEW_USERS", 0)
+        monkeypatch.setattr(reader, "_FEW_USERS", 0)
     chance = random.Random(f"{seed} {listings}")  # noqa: S311  # test data
     estate = account(_random_grants_by_hand(chance, to_users=listings == "cheapest"))
     specs: Specs = {}

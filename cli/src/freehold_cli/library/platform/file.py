@@ -434,13 +434,17 @@ def _check_fields(node: Node, schema: Schema, problems: list[Problem]) -> Node |
             fields[_with_placeholder(key, child, problems)] = checked
         elif values and "properties" in values:
             fields[key] = child.at({})  # The entry still declares its name.
-    missing = [name for name in schema.get("required", ()) if name not in fields]
-    if missing or len(fields) < schema.get("minProperties", 0):
+    if missing := _find_missing(fields, schema):
         if node.fields.keys() == fields.keys():
-            required = missing[0] if missing else "until"
-            problems.append(node.problem(f"{required} is required; write {{role: NAME, until: TIME}}, or only NAME"))
+            problems.append(node.problem(f"{missing} is required; write {{role: NAME, until: TIME}}, or only NAME"))
         return None
     return node.at(fields)
+
+
+def _find_missing(fields: Collection[str], schema: Schema) -> str | None:
+    """Return the field that a role of a user lacks, or None. In braces, it needs `until` or `environments`."""
+    default = "until" if len(fields) < schema.get("minProperties", 0) else None
+    return next((name for name in schema.get("required", ()) if name not in fields), default)
 
 
 def _field_error(key: str, schema: Schema) -> str:

@@ -73,6 +73,20 @@ def test_objects_that_are_named_after_their_environments_become_one_entry(
     assert file["roles"]["ENGINEER"] == {"warehouses": ["ETL_<env>"]}
 
 
+def test_existing_objects_of_one_account_move_into_its_environment(prod: NamedAccount, dev: NamedAccount) -> None:
+    prod.by_hand("CREATE ROLE GROUP_1", "OKTA_PROVISIONER")
+    prod.by_hand("GRANT ROLE GROUP_1 TO ROLE ANALYST")
+    dev.by_hand("CREATE ROLE GROUP_2", "USERADMIN")
+    prod.by_hand("CREATE ROLE GROUP_2", "OKTA_PROVISIONER")
+    for own in (prod, dev):
+        own.by_hand("GRANT ROLE ENGINEER TO ROLE GROUP_2")
+    prod.run("import")
+    dev.run(*ADD)
+    text = PLATFORM.read_text()
+    assert yaml.safe_load(text)["environments"]["PROD"]["existing"] == {"roles": ["GROUP_1", "GROUP_2"]}
+    assert "but does not manage" not in text
+
+
 def test_gate_gets_a_job_and_code_owners_for_the_account(prod: NamedAccount, dev: NamedAccount) -> None:
     prod.run("import")
     dev.run(*ADD)

@@ -85,7 +85,7 @@ def _find_additions(account: Account, facts: AccountFacts) -> Iterator[tuple[str
     environment = account.environments[0]
     # GitHub evaluates expressions in a workflow.
     warehouse = facts.warehouse if re.fullmatch(r"[A-Z_][A-Z0-9_]*", facts.warehouse or "") else "REPORTING"
-    rows = {
+    rows: dict[str, dict[str, str | None]] = {
         "plan": {"folder": account.folder, "key": f"SNOWFLAKE_PRIVATE_KEY_{environment.upper()}"},
         "rules": {"environment": f"report-{environment.lower()}", "warehouse": warehouse},
     }

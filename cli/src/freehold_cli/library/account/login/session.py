@@ -104,11 +104,10 @@ async def open_login(
 
     A ProviderConfig of another account than that of the `target` is refused.
     """
-    target = target or Target()
     if options.connection and options.provider_file:
         raise ConfigurationError("--connection and --provider-file are mutually exclusive; remove one")
     name = (provider_config or "").rpartition("/")[2]
-    resource_namespace = namespace or target.namespace or context_namespace(options.context)
+    resource_namespace = _find_namespace(namespace, target, options)
     named = _named_reference(provider_config, options)
     has_own_login = any((options.connection, options.provider_file))
     skips_cluster = has_own_login and not any((needs_cluster, options.context, provider_config, namespace))
@@ -119,8 +118,7 @@ async def open_login(
             else await _open_cluster(stack, options.context, resource_namespace, named)
         )
         namespace = reference.namespace or resource_namespace
-        if config and (error := target.expected.check_stored(config.raw)):
-            raise ConfigurationError(error)
+        _check_config(config, target)
         if options.provider_file:
             config, get = _read_provider_file(options.provider_file, name, namespace)
             provider, settings = await _provider_settings(config, get, options)
@@ -149,6 +147,15 @@ async def open_login(
         shared_with = resource_namespace if reference.namespace else None
         login = Login(reader, provider, cluster, skips_cluster=skips_cluster)
         yield _with_provider_details(login, config, options, shared_with)
+
+
+def _find_namespace(given: str | None, target: Target | None, options: LoginOptions) -> str:
+    return given or (target and target.namespace) or context_namespace(options.context)
+
+
+def _check_config(config: Object | None, target: Target | None) -> None:
+    if config and target and (error := target.expected.check_stored(config.raw)):
+        raise ConfigurationError(error)
 
 
 def _named_reference(provider_config: str | None, options: LoginOptions) -> ProviderReference | None:

@@ -80,7 +80,7 @@ def rewrite(text: str, old: Mapping[str, Any], new: Mapping[str, Any], notes: No
 def replace_words(text: str, words: Mapping[str, str]) -> str:
     """Return a file in whose keys and values some whole words are replaced. Its comments stay."""
     scalars = (event for event in YAML(typ="safe", pure=True).parse(text) if isinstance(event, ScalarEvent))
-    pieces = []
+    pieces: list[str] = []
     position = 0
     for scalar in scalars if words else ():
         start, end = scalar.start_mark.index, scalar.end_mark.index

@@ -20,7 +20,7 @@ from freehold_cli.library.platform.inverse.convert import SOURCE_NAME, convert, 
 from freehold_cli.library.platform.inverse.editing import insert_first, replace_words, rewrite
 from freehold_cli.library.platform.inverse.facts import Conversion, Facts, Manifest
 from freehold_cli.library.platform.inverse.merging import Fields, flatten, merge_account
-from freehold_cli.library.platform.inverse.text import Notes
+from freehold_cli.library.platform.inverse.text import Notes, without_unused_comments
 from freehold_cli.library.platform.inverse.tree import with_additions
 from freehold_cli.library.platform.output import read_output
 from freehold_cli.library.platform.projection import project
@@ -133,8 +133,8 @@ def add_account(
         general = replace_words(text, _find_placeholders(first, wanted, beside, new))
         before = _parse(general).written()
         after = merge_account(_with_environments(before, beside, new), new.folder, wanted)
-        edited = rewrite(general, before, after, conversion.notes)
-        results.append(replace(conversion, text=edited or "", output=own.render("").text, key_files=key_files))
+        edited = without_unused_comments(rewrite(general, before, after, conversion.notes) or "")
+        results.append(replace(conversion, text=edited, output=own.render("").text, key_files=key_files))
     best = min(results, key=lambda result: len(result.text) or float("inf"))
     edited_source = replace(source.with_keys(best.key_files), text=best.text)
     if errors := _find_changed(edited_source, {**expected, new.folder: best.output}):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import textwrap
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -41,6 +42,13 @@ def format_fields(fields: Mapping[str, Any], path: Path, notes: Notes) -> str:
         else:
             lines.append(format_document({key: value}))
     return "".join(lines)
+
+
+def without_unused_comments(text: str) -> str:
+    """Return a file without the comment that `format_file` has written above a section which is gone."""
+    for comment in _SECTIONS.values():
+        text = re.sub(rf"\r?\n# {re.escape(comment)}\r?\n(?=\r?\n|\Z)", "", text)
+    return text
 
 
 def format_file(fields: Mapping[str, Any], notes: Notes, warehouse: str | None) -> str:

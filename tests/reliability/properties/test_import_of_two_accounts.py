@@ -54,6 +54,8 @@ def check_pair(first_seed: int, second_seed: int) -> None:
         files = other.read_files()
         administrator.change(6)
         graph = administrator.access_graph()
+        # Only --role adds a member whose grace period runs.
+        account.run("import", f"--env={account.name}", "--role=*", "--database=*")
         account.run("import", f"--env={account.name}")
         assert "Wrote" not in account.run("render").stdout
         assert other.read_files() == files

@@ -19,6 +19,7 @@ from freehold.snowflake.grants.grant import Grant
 from freehold.snowflake.kinds.grants.role_access import entries_of
 from freehold_cli.library.git import run_git
 from freehold_cli.library.manifests.clone import read_declaring_lines
+from freehold_cli.library.platform.accounts import names_of
 from freehold_cli.library.platform.declaring_lines import DeclaringLines
 from freehold_cli.library.platform.file import parse_file
 from freehold_cli.main import app
@@ -221,6 +222,24 @@ def test_name_of_an_author_stays_text() -> None:
     assert '[red]"O\'Neil" & \\x1b[2J Co on 2026-03-01' in shown
     assert run_cli(estate, "report", has_cluster=False).exit_code == 0
     assert f"by {json.dumps(ODD_AUTHOR)[1:-1]} on 2026-03-01" in Path("freehold-report.html").read_text()
+
+
+def test_grant_has_the_line_of_its_own_account() -> None:
+    commit(
+        "environments:\n  PROD: {account: O-PROD, namespace: a}\n  DEV: {account: XY123, namespace: b, folder: dev}\n"
+        "roles: {ANALYST: {}}\npeople:\n  ANA:\n    - {role: ANALYST, environments: [PROD]}\n"
+        "    - {role: ANALYST, environments: [DEV]}\n",
+        "Jo",
+        "2026-03-01",
+    )
+    membership = ListedGrant(Principal("USER", ("ANA",)), MEMBERSHIP)
+    for name, key, number in (("O.PROD", "R.AB1", 7), ("O.DEV", "R.XY123", 8)):
+        lines = read_declaring_lines(NOW, [], names=names_of(name, key))
+        assert lines
+        assert [line.number for line in lines.of(membership)] == [number]
+    limits: list[str] = []
+    assert read_declaring_lines(NOW, limits, names=names_of("O.QA", "R.AB2")) is None
+    assert "no environment of the file has this account" in limits[0]
 
 
 def nightly_arguments(temporary: Path) -> list[str]:

@@ -8,7 +8,9 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
+from freehold.base.clock import utc_now
 from freehold_cli.main import app
+from tests.harness.clients.gate import Gate
 from tests.harness.tenants.sample_estate import public_key
 
 SOURCE, PROD, DEV = Path("platform.yaml"), Path("manifests"), Path("manifests-dev")
@@ -145,6 +147,22 @@ def test_provider_config_of_another_account_is_refused() -> None:
     for name in ("acme-dev", "XY12345"):
         (DEV / "config.yaml").write_text(CONFIG.format(name))
         run("validate")
+
+
+def test_nightly_file_of_another_account_is_refused() -> None:
+    nightly = {"nightlyVersion": 1, "account": "ACME.DEV", "accountKey": "R.B", "takenAt": utc_now().isoformat()}
+    Path("nightly.json").write_text(json.dumps(nightly))
+    assert "--nightly nightly.json is of account ACME-DEV, but" in run("plan --env PROD --nightly nightly.json", 1)
+
+
+@pytest.mark.slow
+def test_plan_without_a_cluster_refuses_a_login_that_no_provider_config_names(tmp_path: Path) -> None:
+    SOURCE.write_text("namespace: n\nroles: {R: {}}")
+    run("render")
+    (PROD / "config.yaml").write_text(CONFIG.format("O-OTHER"))
+    verdict = Gate(tmp_path / "gate").check_folders(PROD, PROD)
+    assert verdict.exit_code == 1
+    assert "but the ProviderConfigs in manifests are for O-OTHER" in " ".join(verdict.stderr.split())
 
 
 def test_rule_for_an_unknown_environment_is_refused() -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 import subprocess
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,8 @@ import yaml
 
 from freehold_devstack.build import conda
 from tests.harness.clients.gate import PROVIDER_CONFIG, Gate, Verdict
-from tests.harness.fakes.emulated_account import OUR_ROLE
+from tests.harness.fakes.emulated_account import ACCOUNT_FACTS, OUR_ROLE
+from tests.harness.fakes.grants import granted_account
 from tests.harness.fakes.grants.granted_account import run_cli
 
 pytestmark = pytest.mark.slow
@@ -25,8 +27,12 @@ def gate(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Gate:
     gate = Gate(tmp_path, setup=(*SETUP, "GRANT USAGE ON DATABASE SALES TO ROLE ANALYST"))
     (tmp_path / "head").mkdir()
     monkeypatch.chdir(tmp_path / "head")
+    # The plan asks the emulator for the name of the account, which must be the one that the import has written.
+    facts = replace(ACCOUNT_FACTS, organization="FREEHOLD", account_name="DEVSTACK")
+    monkeypatch.setattr(granted_account, "ACCOUNT_FACTS", facts)
     run(gate, "import", "--namespace=n", "--role=ANALYST")
-    Path("manifests/providerconfig.yaml").write_text(yaml.safe_dump(dict(PROVIDER_CONFIG)))
+    config = {**PROVIDER_CONFIG, "spec": {**PROVIDER_CONFIG["spec"], "account": "FREEHOLD-DEVSTACK"}}
+    Path("manifests/providerconfig.yaml").write_text(yaml.safe_dump(config))
     shutil.copytree(".", "../base")
     return gate
 

@@ -205,7 +205,7 @@ postgres:
   resources: [postgresclusterclasses/status, postgresclusters/status, postgresdatabases/status, postgresroles/status]
   verbs: [patch]
 - apiGroups: [postgres.freehold.dev]
-  resources: [postgresclusters/finalizers, postgresdatabases/finalizers]
+  resources: [postgresclusters/finalizers, postgresdatabases/finalizers, postgresroles/finalizers]
   verbs: [update]
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
@@ -323,6 +323,9 @@ schema:
   resources: [claims]
   verbs: [get, list, watch, create, update, delete]
 postgres-children:
+- apiGroups: ['']
+  resources: [secrets]
+  verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [barmancloud.cnpg.io]
   resources: [objectstores]
   verbs: [get, list, watch, create, patch, delete]

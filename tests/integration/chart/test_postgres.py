@@ -9,7 +9,7 @@ import pytest
 
 from freehold.api.resource import Domain
 from freehold.postgres.api.cluster import CLUSTER
-from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES
+from freehold.postgres.api.common import CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES
 from freehold.postgres.api.database import DATABASE
 from freehold_devstack.base.processes import wait_until
 from tests.harness.chart.manifests import POSTGRES_ENABLED, of_kind
@@ -48,7 +48,10 @@ DISCOVERY = {
     *(("apiextensions.k8s.io", "customresourcedefinitions", verb) for verb in ("list", "watch")),
     *(
         ("apiextensions.k8s.io", f"customresourcedefinitions/{definition}", verb)
-        for definition in ("claims.freehold.dev", *(each.crd_name for each in (CLUSTER_CLASSES, CLUSTERS, DATABASES)))
+        for definition in (
+            "claims.freehold.dev",
+            *(each.crd_name for each in (CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES)),
+        )
         for verb in READ
     ),
 }
@@ -78,9 +81,13 @@ def test_postgres_controller_has_exact_permissions(enabled: Release) -> None:
         freehold_granted = {(name, verb) for group, name, verb in granted if group in GROUPS}
         assert freehold_granted == {
             *(("claims", verb) for verb in (*READ, "create", "update", "delete")),
-            *((path.plural, verb) for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES) for verb in (*READ, "patch")),
-            *((f"{path.plural}/status", "patch") for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES)),
-            *((f"{path.plural}/finalizers", "update") for path in (CLUSTERS, DATABASES)),
+            *(
+                (path.plural, verb)
+                for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES)
+                for verb in (*READ, "patch")
+            ),
+            *((f"{path.plural}/status", "patch") for path in (CLUSTER_CLASSES, CLUSTERS, DATABASES, ROLES)),
+            *((f"{path.plural}/finalizers", "update") for path in (CLUSTERS, DATABASES, ROLES)),
         }
 
 
@@ -132,4 +139,8 @@ def test_service_binding_controller_can_discover_and_read_databases(enabled: Rel
     role = enabled.get("clusterrole", "freehold-service-binding")
     assert role["metadata"]["labels"]["servicebinding.io/controller"] == "true"
     (rule,) = role["rules"]
-    assert (rule["apiGroups"], rule["resources"], set(rule["verbs"])) == ([DATABASES.group], [DATABASES.plural], READ)
+    assert (rule["apiGroups"], rule["resources"], set(rule["verbs"])) == (
+        [DATABASES.group],
+        [DATABASES.plural, ROLES.plural],
+        READ,
+    )

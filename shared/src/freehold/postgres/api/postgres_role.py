@@ -13,7 +13,7 @@ from freehold.api.resource import READY, Domain, PrinterColumn, Resource
 from freehold.api.text import Content, Names
 from freehold.base.identity import Identity, Name
 from freehold.custom_kind import AccountReference, CustomKind
-from freehold.kube.objects import Key, Object
+from freehold.kube.objects import SECRETS, Key, Object
 from freehold.postgres.api import common
 from freehold.postgres.api.cluster import PostgresClusterSpec, PrivilegedRole, allows_namespace
 from freehold.postgres.api.common import CLUSTERS, ROLES, AtomicStatus, DependentStatus, Identifier, LocalReference
@@ -209,4 +209,5 @@ ROLE = CustomKind(
     identities=_identities,
     validate=_validate,
     format_identity=describe_identity,
+    child_types=(SECRETS,),
 )

@@ -34,6 +34,7 @@ from freehold_cli.library.platform.accounts import Account
 from freehold_cli.library.rules.file import InvalidRules, Scope, load_rules
 
 _OFFLINE = Unknown("an offline plan does not show the effects on access, data, protection and cost")
+_NEW_ACCOUNT = Unknown("the manifests of a new account count as applied, so no rule checks them; review all of them")
 _PARTIAL_PRUNE = (
     "if all manifests of a namespace were removed, its deletions are not in this plan; "
     "use `--prune` with `--selector` or `--namespace`"
@@ -62,8 +63,7 @@ def build_plan(options: PlanOptions, repository: Repository | None, *, is_applie
         files = _read_input(options, namespace, progress, is_repository=repository is not None)
         if errors := expected.check_manifests(files.manifests):
             raise console.fail_all(errors)
-        if planned and files.base is not None:
-            unknowns += find_moves(planned, base_accounts, is_new=not files.base or bool(options.account))
+        files = _with_moves(files, planned, base_accounts, is_gate=bool(options.account))
         warnings = [_PARTIAL_PRUNE] if options.prune and not (options.namespace or options.selector) else []
         for warning in warnings:
             console.warning(warning)
@@ -84,6 +84,19 @@ def build_plan(options: PlanOptions, repository: Repository | None, *, is_applie
         unknowns=[*plan.unknowns, *files.unknowns, *unknowns],
         declared_account=expected.name if expected.is_declared else "",
     )
+
+
+def _with_moves(files: _Input, planned: Repository | None, base: Sequence[Account] | None, *, is_gate: bool) -> _Input:
+    """Return the input with an unknown for each change of the accounts.
+
+    A new account is applied once by hand, for the user of its gate. An empty base would deny its roles as unmanaged.
+    """
+    if planned is None or files.base is None:
+        return files
+    unknowns = [*files.unknowns, *find_moves(planned, base, is_new=is_gate or not files.base)]
+    if is_gate and planned.account.name and not files.base:
+        return files._replace(base=files.manifests, unknowns=[*unknowns, _NEW_ACCOUNT])
+    return files._replace(unknowns=unknowns)
 
 
 def _find_apply_set(files: _Input, repository: Repository, namespace: str, *, is_required: bool) -> ApplySet | None:

@@ -20,7 +20,7 @@ def last_effects(emulator: SnowflakeEmulator) -> list[str]:
 
 async def test_entry_records_sender_tag_outcome_and_parsed_form(emulator: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(emulator)
-    await fetch_rows(connection, "CREATE DATABASE d COMMENT = 'c'", _statement_params={"QUERY_TAG": "t"})
+    await fetch_rows(connection, "CREATE DATABASE d COMMENT = 'c'", statement_parameters={"QUERY_TAG": "t"})
     [entry] = emulator.journal.statements("CREATE")
     assert (entry.account, entry.session, entry.user, entry.role) == (
         "DEVSTACK",

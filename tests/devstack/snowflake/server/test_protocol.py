@@ -138,7 +138,7 @@ async def test_statement_is_canceled_at_its_timeout(emulator: SnowflakeEmulator,
 
 async def test_query_tag_applies_only_to_its_statement(emulator: SnowflakeEmulator, connect: Connect) -> None:
     connection = await connect(emulator)
-    await fetch_rows(connection, "SELECT 1", _statement_params={"QUERY_TAG": "mine"})
+    await fetch_rows(connection, "SELECT 1", statement_parameters={"QUERY_TAG": "mine"})
     await fetch_rows(connection, "SELECT 2")
     assert [entry.query_tag for entry in emulator.journal.statements("SELECT")] == ["mine", ""]
 

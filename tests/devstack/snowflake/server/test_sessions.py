@@ -240,8 +240,8 @@ async def test_quoted_identifiers_ignore_case_per_session_or_statement(
 ) -> None:
     connection = await connect(emulator)
     ignore = {"QUOTED_IDENTIFIERS_IGNORE_CASE": True}
-    assert await fetch_rows(connection, 'SELECT 1 AS "one"', _statement_params=ignore) == [(1,)]
-    await fetch_rows(connection, 'CREATE DATABASE "one"', _statement_params=ignore)
+    assert await fetch_rows(connection, 'SELECT 1 AS "one"', statement_parameters=ignore) == [(1,)]
+    await fetch_rows(connection, 'CREATE DATABASE "one"', statement_parameters=ignore)
     await fetch_rows(connection, 'CREATE DATABASE "two"')
     await fetch_rows(connection, "ALTER SESSION SET QUOTED_IDENTIFIERS_IGNORE_CASE = TRUE")
     await fetch_rows(connection, 'CREATE DATABASE "three"')

@@ -73,21 +73,6 @@ os.environ.setdefault("SNOWFLAKE_DISABLE_PLATFORM_DETECTION", "true")
 # The connector imports these libraries if they are installed. Freehold reads results as plain rows.
 with hidden_modules("numpy", "pandas", "pyarrow", "sqlalchemy"):
     from snowflake.connector import __version__, aio, config_manager, errors
-    from snowflake.connector._internal.api_client.bridge import ProtoTransport
-
-_CALLS_WITHOUT_IO = frozenset({"statement_new", "statement_set_sql_query", "statement_release"})
-"""Calls of the core that only change its table of handles."""
-_call_core_in_thread = ProtoTransport.handle_message_async
-
-
-async def _call_core(self: ProtoTransport, api: str, method: str, message: bytes) -> tuple[int, bytes]:
-    """Call the core directly if it cannot block. The round trip through its threads costs more than such a call."""
-    if method in _CALLS_WITHOUT_IO:
-        return self.handle_message(api, method, message)
-    return await _call_core_in_thread(self, api, method, message)
-
-
-ProtoTransport.handle_message_async = _call_core  # type: ignore[method-assign]  # The version is pinned.
 
 _BLACKHOLE_PROXY = Proxy("http", "127.0.0.1", 1)
 """A proxy that refuses all connections. Nothing listens on port 1, and only root could."""
@@ -399,7 +384,7 @@ class Connection:
         cursor = self._connection.cursor()
         try:
             async with asyncio.timeout(client_timeout):
-                await cursor.execute(statement.text, _statement_params=parameters or None)
+                await cursor.execute(statement.text, statement_parameters=parameters or None)
                 names = [column.name.lower() for column in cursor.description or ()]
                 is_status = names == ["status"] and statement.text.startswith(WRITE_VERBS)
                 rows = await _fetch_rows(cursor, names) if self.fetch_status or not is_status else ()

@@ -118,7 +118,7 @@ def merge_section(sections: Files, files: Files) -> File:
 def merge_entry(entries: Files, files: Files) -> File:
     merged: File = {}
     for key in dict.fromkeys(key for entry in entries.values() for key in entry):
-        values = {environment: entry.get(key) for environment, entry in entries.items()}
+        values: dict[str, Any] = {environment: entry.get(key) for environment, entry in entries.items()}
         longest = max(values.values(), key=lambda value: len(str(value)))
         if key == "schemas":
             merged[key] = merge_section(values, files)
@@ -140,8 +140,8 @@ def merge_entry(entries: Files, files: Files) -> File:
 
 
 def merge_memberships(lists: Files, files: Files) -> list[Any]:
-    distinct = {str(item): item for own in lists.values() for item in own}
-    merged = []
+    distinct: dict[str, Any] = {str(item): item for own in lists.values() for item in own}
+    merged: list[Any] = []
     for item in sorted(
         distinct.values(), key=lambda item: ROLES.index(item if isinstance(item, str) else item["role"])
     ):

@@ -77,7 +77,8 @@ def share_of_different_entries() -> float:
     assert root
     one, other = (flatten(project(root, account, [])) for account in read_accounts(root, []))
     entries = [(section, name) for section in SECTIONS for name in {*one[section], *other[section]}]
-    return sum(one[section].get(name) != other[section].get(name) for section, name in entries) / len(entries)
+    different = [(section, name) for section, name in entries if one[section].get(name) != other[section].get(name)]
+    return len(different) / len(entries)
 
 
 @_SETTINGS

@@ -90,6 +90,9 @@ def _manifests(path: Path, folder: Path) -> tuple[Path, Path]:
         raise _error(f"the pull request has no {str(path)!r}; restore it, or change the job of its account too")
     if not head.exists():
         return empty, base
+    if not base.exists() and os.environ["PLAN_ACCOUNT"]:
+        # The plan finds the base's platform file from here, and there the earlier folder of the account.
+        base.mkdir(parents=True)
     if not base.exists():
         return head, empty
     return head, base

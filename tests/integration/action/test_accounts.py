@@ -282,6 +282,15 @@ def test_pull_request_cannot_move_the_gate(company: Company, pull: PullRequest) 
 
 
 @pytest.mark.timeout(1800)
+def test_folder_that_moves_with_its_job_hides_no_change(company: Company, pull: PullRequest) -> None:
+    moved = IN_DEV.replace("folder: manifests-dev", "folder: other")
+    pull.open(changed_files(company, moved, {"manifests-dev": "other"}))
+    job = pull.run_job("DEV", folder="other")
+    assert_result(job, passed=False, code=3, text="loses its folder manifests-dev")
+    assert "EVENTS.RAW" in job.summary
+
+
+@pytest.mark.timeout(1800)
 def test_account_is_added_or_removed_together_with_its_job_after_the_approvals(
     company: Company, pull: PullRequest
 ) -> None:

@@ -74,7 +74,7 @@ def _warn_of_left_folders(source: Path, accounts: Sequence[Account]) -> None:
             console.warning(
                 f"no environment has the folder {folder} any more. It is left as it is, and so are its resources in "
                 'the cluster, with the access that they give. To end them, see "Remove an account" in the guide '
-                '"Several accounts"'
+                '"Manage several accounts"'
             )
 
 

@@ -459,7 +459,8 @@ def _undeclared(snapshot: Snapshot) -> Finding:
         "Grantees with undeclared grants",
         description,
         "The page of a grantee marks each of them. Declare those that are needed, and revoke the others. "
-        "In a repository with a platform file, `freehold import --role NAME` declares those of a role.",
+        "In a repository with a platform file, `freehold import --role NAME` declares those of a role, "
+        "apart from the grants that a tool makes on its own tables and the roles of disabled users.",
         ("Grantee", "Type", "Undeclared roles", "Undeclared privileges", "Declared grants", "Users"),
         rows,
     )

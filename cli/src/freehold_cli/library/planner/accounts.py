@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from freehold.base.text import pluralize
@@ -34,14 +35,37 @@ def read_base_accounts(repository: Repository | None, options: PlanOptions) -> S
     """Return the accounts of the base, or None if it has no platform file in the same place as the change."""
     if repository is None or not options.base:
         return None
-    way_up = os.path.relpath(repository.root, options.all_inputs[0])
-    root = Path(os.path.normpath(options.base[0].absolute() / way_up))
+    root = _base_root(repository, options, options.base[0])
     return load_accounts(root)[0] if is_platform_file(root / DEFAULT_SOURCE) else None
 
 
+def _base_root(repository: Repository, options: PlanOptions, base: Path) -> Path:
+    way_up = os.path.relpath(repository.root, options.all_inputs[0])
+    return Path(os.path.normpath(base.absolute() / way_up))
+
+
+def with_earlier_folder(
+    repository: Repository | None, options: PlanOptions, base: Sequence[Account] | None
+) -> PlanOptions:
+    """Return the options with the base's folder of an account that moves. Otherwise a move would hide all changes."""
+    before = find_before(repository.account, base) if repository else None
+    if not (repository and before and options.base) or before.folder == repository.account.folder:
+        return options
+    return replace(options, base=[_base_root(repository, options, options.base[0]) / before.folder])
+
+
 def find_before(account: Account, base: Sequence[Account] | None) -> Account | None:
-    """Return the account that has the same folder in the base, or None."""
-    return next((before for before in base or () if before.folder == account.folder), None)
+    """Return the account that has the same folder in the base, or else the same name, or None."""
+    by_folder = (before for before in base or () if before.folder == account.folder)
+    name = canonical_name(account.name or "")
+    by_name = (before for before in base or () if name and canonical_name(before.name or "") == name)
+    return next(by_folder, None) or next(by_name, None)
+
+
+def is_only_added(repository: Repository, base: Sequence[Account] | None) -> bool:
+    """Return True if the base lacks an account, and keeps all its folders. Otherwise it may be an old one renamed."""
+    folders = {account.folder for account in repository.accounts}
+    return find_before(repository.account, base) is None and all(before.folder in folders for before in base or ())
 
 
 def find_moves(repository: Repository, base: Sequence[Account] | None, *, is_new: bool) -> Iterator[Unknown]:

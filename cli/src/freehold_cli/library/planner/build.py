@@ -22,7 +22,14 @@ from freehold_cli.library.manifests.loader import (
 from freehold_cli.library.manifests.locations import Manifest
 from freehold_cli.library.manifests.repository import Repository
 from freehold_cli.library.manifests.unread import find_changed_chart_code, find_changed_unread
-from freehold_cli.library.planner.accounts import check_jobs, find_before, find_moves, read_base_accounts
+from freehold_cli.library.planner.accounts import (
+    check_jobs,
+    find_before,
+    find_moves,
+    is_only_added,
+    read_base_accounts,
+    with_earlier_folder,
+)
 from freehold_cli.library.planner.inputs import find_planned_repository
 from freehold_cli.library.planner.options import PlanOptions
 from freehold_cli.library.planner.postgres import POSTGRES_KINDS, UNPLANNED_KINDS
@@ -56,6 +63,7 @@ def build_plan(options: PlanOptions, repository: Repository | None, *, is_applie
     check_jobs(planned, options)
     expected = expect_account(planned, options.account)
     base_accounts = read_base_accounts(planned, options)
+    options = with_earlier_folder(planned, options, base_accounts)
     rules, unknowns = _read_rules(options, planned, base_accounts)
     own_namespace = repository.namespace if repository else planned and planned.selected_namespace(options.env)
     namespace = options.namespace or own_namespace or context_namespace(options.context)
@@ -94,7 +102,7 @@ def _with_moves(files: _Input, planned: Repository | None, base: Sequence[Accoun
     if planned is None or files.base is None:
         return files
     unknowns = [*files.unknowns, *find_moves(planned, base, is_new=is_gate or not files.base)]
-    if is_gate and planned.account.name and not files.base:
+    if is_gate and planned.account.name and not files.base and is_only_added(planned, base):
         return files._replace(base=files.manifests, unknowns=[*unknowns, _NEW_ACCOUNT])
     return files._replace(unknowns=unknowns)
 

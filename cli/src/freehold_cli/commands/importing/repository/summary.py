@@ -82,7 +82,7 @@ def print_new_account(conversion: Conversion, account: Account, skipped: Sequenc
     console.print_heading(f"Added account {account} to {DEFAULT_SOURCE}, {place}.")
     notes = [f"A rule without `environments` now applies to {account.environments[0]} too."]
     if skipped:
-        notes.append(f'Add the account to {format_names(skipped, None)}, as the guide "Several accounts" shows.')
+        notes.append(f'Add the account to {format_names(skipped, None)}, as the guide "Manage several accounts" shows.')
     typer.echo(console.wrap(" ".join(notes)))
     print_left(conversion.left, Path(account.folder))
 

@@ -34,7 +34,8 @@ rm -r manifests/kustomization.yaml manifests/migration
 freehold apply
 ```
 
-`freehold import` adds what was made by hand since. To apply with Argo CD or Flux, use one of the files in `gitops/`.
+`freehold import` adds what was made by hand since. To keep a member, name its role with `--role`.
+To apply with Argo CD or Flux, use one of the files in `gitops/`.
 """
 
 

@@ -29,6 +29,9 @@ from freehold_cli.library.planner.snowflake.order import Rank
 from freehold_cli.library.planning.apply_set import Inventory, Ref
 from freehold_cli.library.planning.output import Plan, PlanAction
 
+MAX_CONCURRENT_WRITES = 2
+"""With many at once, the webhook misses its deadline, and admits a resource without checking its owner."""
+
 RUN_AGAIN = "run `freehold apply` again, which shows the new plan"
 
 
@@ -132,7 +135,8 @@ async def try_change(kube: KubeClient, change: Change, *, force: bool) -> tuple[
                 raise
             errors[ref] = describe_rejection(ref, error)
 
-    await run_concurrently([partial(send, ref) for ref in (*change.documents, *change.deletions)])
+    await run_concurrently([partial(send, ref) for ref in change.documents], limit=MAX_CONCURRENT_WRITES)
+    await run_concurrently([partial(send, ref) for ref in change.deletions])
     rejected = {ref: errors.pop(ref) for ref in change.documents if ref in errors and ref not in change.edited}
     documents = {ref: document for ref, document in change.documents.items() if ref in differences or ref in errors}
     shown = {entry.resource for entry in change.plan.entries if entry.action is not PlanAction.NONE}

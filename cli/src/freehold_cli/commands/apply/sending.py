@@ -14,7 +14,7 @@ from freehold.base.text import format_names
 from freehold.kube.client import KubeClient
 from freehold.kube.errors import AlreadyExists, ApiError, Conflict
 from freehold.kube.objects import Object
-from freehold_cli.commands.apply.change import Change, describe_rejection
+from freehold_cli.commands.apply.change import MAX_CONCURRENT_WRITES, Change, describe_rejection
 from freehold_cli.commands.apply.differences import find_changed_since
 from freehold_cli.commands.apply.parent import write_kinds, write_record
 from freehold_cli.commands.apply.record import Record, read_record
@@ -66,7 +66,7 @@ class Sender:
         change = self._change
         if not change.is_empty:
             await self._write_record()
-            await run_concurrently([partial(self._send, ref) for ref in change.documents])
+            await run_concurrently([partial(self._send, ref) for ref in change.documents], limit=MAX_CONCURRENT_WRITES)
         if not self._journal.errors:
             await run_concurrently([partial(self._send, ref) for ref in change.deletions])
         self._journal.is_complete = not self._journal.errors

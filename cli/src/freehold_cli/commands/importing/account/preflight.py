@@ -116,8 +116,8 @@ async def plan_script(scope: ImportScope, *, transfers: bool = False) -> Script:
         script = script.with_transfers
     if script.statements and script.role.name in set(SYSTEM_ROLES) - {"ACCOUNTADMIN"}:
         problem = (
-            f"role {script.role.name} lacks privileges, and a system role should get no more; create a role with "
-            "`freehold role-script`, and select it with --login-role"
+            f"role {script.role.name} lacks privileges, and a system role should get no more. The import only reads, "
+            "so run it with --login-role ACCOUNTADMIN, or install Freehold and run it with the role of Freehold"
         )
         return Script(script.role, problems=[problem])
     if script.statements and script.role.name == DEFAULT_REPORT_ROLE:

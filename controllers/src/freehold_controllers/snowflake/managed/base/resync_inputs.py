@@ -112,8 +112,12 @@ class Inputs:
     fingerprint: str
 
     def hash(self, resource: Object, status: Mapping[str, Any]) -> str:
-        """Return the hash of the inputs and the resource. It includes the status, so any later failure voids it."""
-        own = [resource.uid, user_inputs(resource), FINALIZER in resource.finalizers, {**status, STATUS_FIELD: None}]
+        """Return the hash of the inputs and the resource. It includes the status, so any later failure voids it.
+
+        `readySpecHash` is left out, because it is only set when the status is written.
+        """
+        compared = {**status, STATUS_FIELD: None, "readySpecHash": None}
+        own = [resource.uid, user_inputs(resource), FINALIZER in resource.finalizers, compared]
         lists = [sorted(each) for each in (self.claims, self.reservations)]
         return state_hash([own, self.installation, self.dependencies, lists, self.fingerprint])
 

@@ -10,6 +10,7 @@ import pytest
 from freehold.claims.store import parse_claim
 from freehold.snowflake.access.listed_grant import Principal
 from freehold.snowflake.grants.grant import parse_row
+from freehold_cli.commands.importing.access.filters import GrantFilter
 from freehold_cli.commands.importing.access.read import read_access
 from freehold_cli.commands.importing.manifests import RenderOptions, render_folder
 from freehold_cli.commands.importing.result import ImportResult
@@ -27,10 +28,13 @@ pytestmark = pytest.mark.slow
 READ_S = {"roleName": "READER", "schemas": [{"name": "D.S", "level": "Read", "types": ["TABLE", "VIEW"]}]}
 
 
-async def read(estate: Estate, **selection: Any) -> ImportResult:
+async def read(estate: Estate, *own: Principal, **selection: Any) -> ImportResult:
+    """`own` are Freehold's role and user."""
     async with account_reader(estate) as reader:
         inventory, claims = Inventory(reader, Progress()), map(parse_claim, estate.claims)
-        return await read_access(reader, Selection(**selection), inventory, Progress(), claims)
+        return await read_access(
+            reader, Selection(**selection), inventory, Progress(), claims, grant_filter=GrantFilter(own)
+        )
 
 
 def role_access(result: ImportResult) -> dict[str, Mapping[str, Any]]:

@@ -47,7 +47,7 @@ async def test_statements_do_not_depend_on_the_number_of_tables(rig: ReconcilerR
     expected = ['GRANT INSERT, SELECT ON ALL TABLES IN SCHEMA "D"."S" TO ROLE "READER"']
     assert (await rig.reconcile(key), rig.sync_error(key), len(rig.claims)) == (expected, "", 2)
     rig.queries.clear()
-    assert (await rig.reconcile(key), len(rig.queries)) == ([], 4)
+    assert (await rig.reconcile(key), len(rig.queries)) == ([], 5)
     assert (len(await rig.reconcile(rig.delete(key))), count_readable(rig)) == (1, 0)
 
 
@@ -115,7 +115,7 @@ async def test_single_grants_share_the_listing_of_their_grantee(rig: ReconcilerR
     await rig.reconcile(*keys)
     rig.queries.clear()
     rig.kube.writes.clear()
-    assert (await rig.reconcile(*keys, not_before=0), rig.kube.writes, len(rig.queries)) == ([], [], 5)
+    assert (await rig.reconcile(*keys, not_before=0), rig.kube.writes, len(rig.queries)) == ([], [], 7)
     assert sum(each.startswith("SHOW GRANTS") for each in rig.queries) == 3
 
 
@@ -127,7 +127,7 @@ async def test_grants_on_few_objects_share_the_listings_of_these(rig: Reconciler
     await rig.reconcile(*keys)
     rig.queries.clear()
     await rig.reconcile(*keys, not_before=0)
-    assert (len(rig.queries), sum(each.startswith("SHOW GRANTS") for each in rig.queries)) == (4, 2)
+    assert (len(rig.queries), sum(each.startswith("SHOW GRANTS") for each in rig.queries)) == (6, 2)
 
 
 async def test_listing_of_the_grantee_tells_objects_of_the_same_name_apart(rig: ReconcilerRig) -> None:
@@ -160,7 +160,7 @@ async def test_ownership_of_all_tables_is_transferred_and_returned_in_batches(ri
     await rig.reconcile(key, key)
     assert (rig.sync_error(key), count_readable(rig)) == ("", TABLES)
     rig.queries.clear()
-    assert (await rig.reconcile(key), len(rig.queries)) == ([], 1)
+    assert (await rig.reconcile(key), len(rig.queries)) == ([], 4)
     await rig.reconcile(rig.delete(key))
     assert rig.sync_error(key).endswith("20 of 46 claims")
     await rig.reconcile(key, key)

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 
 from freehold.kube.objects import Key
+from freehold.snowflake.access.listed_grant import Principal
 from tests.harness.fakes.grants.effective_access import commit
 from tests.harness.fakes.grants.granted_account import run_cli
 from tests.harness.fakes.grants.spellings import ADOPT, CORRECT, FAIL_IF_EXISTS, AccessEstate, Spelling
@@ -106,7 +107,7 @@ async def test_only_undeclared_roles_are_revoked(rig: AccessEstate) -> None:
 @pytest.mark.slow
 async def test_grants_are_imported(rig: AccessEstate) -> None:
     rig.run(*(each.grant_statement for each in ALL))
-    result = await import_access(rig)
+    result = await import_access(rig, Principal.role(("R",)))
     found = [(each.kind, each.spec) for each in result.resources]
     assert not result.failures
     for expected in (("RoleAccess", ACCESS), *((each.kind, each.spec) for each in TO_OTHERS)):

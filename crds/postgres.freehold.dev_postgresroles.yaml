@@ -124,6 +124,7 @@ spec:
                       type: string
                       description: Time at which the access and its sessions end, such as 2027-02-01T17:00:00Z. It needs a
                         running controller.
+                      maxLength: 64
                   required:
                   - name
                   - level

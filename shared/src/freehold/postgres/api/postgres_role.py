@@ -44,7 +44,7 @@ class DatabaseEntry(Model):
     """Read gives the privileges of the database's read-only role, and needs its readOnlyRole. Write gives those of its
     read-write role.
     """
-    until: AwareDatetime | None = None
+    until: AwareDatetime | None = Field(default=None, json_schema_extra={"maxLength": 64})
     """Time at which the access and its sessions end, such as 2027-02-01T17:00:00Z. It needs a running controller."""
 
 

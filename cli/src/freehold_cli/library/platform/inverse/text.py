@@ -44,11 +44,13 @@ def format_fields(fields: Mapping[str, Any], path: Path, notes: Notes) -> str:
     return "".join(lines)
 
 
+_COMMENTS = "|".join(map(re.escape, _SECTIONS.values()))
+_UNUSED_COMMENT = re.compile(rf"\r?\n# (?:{_COMMENTS})\r?\n(?=\r?\n|\Z)")
+
+
 def without_unused_comments(text: str) -> str:
     """Return a file without the comment that `format_file` has written above a section which is gone."""
-    for comment in _SECTIONS.values():
-        text = re.sub(rf"\r?\n# {re.escape(comment)}\r?\n(?=\r?\n|\Z)", "", text)
-    return text
+    return _UNUSED_COMMENT.sub("", text)
 
 
 def format_file(fields: Mapping[str, Any], notes: Notes, warehouse: str | None) -> str:

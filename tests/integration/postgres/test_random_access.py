@@ -41,7 +41,7 @@ def primary() -> Iterator[RealPrimary]:
 
 @dataclass
 class Model:
-    """What Git and the lock-outs say, and the actions that change it together with the real system."""
+    """The expected access, from Git and the lock-outs. Each action changes both this model and the real system."""
 
     random: Random
     world: PostgresWorld

@@ -32,7 +32,7 @@ from freehold.postgres.cnpg.lockouts import RoleLimits, is_confirmed
 
 
 class Level(IntEnum):
-    """What a login can do in a database. CONNECT means that it has only what the owner grants it."""
+    """The access level of a login in a database. CONNECT means that it has only what the owner grants it."""
 
     CONNECT = 1
     READ = 2

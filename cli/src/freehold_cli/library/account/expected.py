@@ -16,7 +16,7 @@ from freehold_cli.library.platform import DEFAULT_SOURCE
 from freehold_cli.library.platform.accounts import Account, canonical_name, names_of
 
 _Config = Mapping[str, Any]
-"""A ProviderConfig, as a manifest or as it is stored."""
+"""A ProviderConfig from a manifest or from the API server."""
 
 
 @dataclass(frozen=True)

@@ -114,7 +114,7 @@ def find_root() -> Path | None:
 
 
 def list_repositories(root: Path) -> list[Repository]:
-    """Return the repository in a folder for each account. Raise ManifestError if they cannot be told apart."""
+    """Return the repository in a folder for each account. Raise ManifestError if the accounts are ambiguous."""
     accounts, problems = load_accounts(root)
     if problems and accounts[1:]:
         raise ManifestError(*PlatformError(str(root / DEFAULT_SOURCE), problems).errors)

@@ -81,7 +81,7 @@ async def _read(question: Question, login: Login, account: AccountGrants) -> ans
 
 
 async def _read_principal(login: Login, account: AccountGrants, subject: Principal) -> Reached:
-    reach = await read_reach(account, subject)
+    reach, dependencies = await asyncio.gather(read_reach(account, subject), read_dependencies(login.reader, account))
     own: list[ListedGrant] | None = []
     is_hidden = await _has_only_visible_roles(account, subject)
     if is_hidden:
@@ -91,7 +91,6 @@ async def _read_principal(login: Login, account: AccountGrants, subject: Princip
         reach = await read_reach(account, subject, privileges)
     if account.reader.is_not_found(Listing.to(subject)):
         raise _not_found(login, str(subject))
-    dependencies = await read_dependencies(login.reader, account)
     through_views = None if dependencies is None else await _read_view_sources(account, dependencies, reach)
     is_recorded = is_hidden and own is not None
     return Reached(reach, through_views, lacks_user_privileges=own is None, has_recorded_privileges=is_recorded)

@@ -668,8 +668,11 @@ class SnowflakeClient:
             # An existing session may still work, but does not prove that the credential is valid.
             self._pool.evict(settings)
             raise
+        is_open = self._pool.is_open(settings)
         try:
-            info = await self._session_info(settings)
+            await self.log_in(settings)
+            # A new session has just read the same.
+            info = await (self._session_info if is_open else self.current_session)(settings)
         except RoleNotGranted:
             await self._check_account_without_role(settings)
             raise

@@ -17,7 +17,6 @@ from freehold_cli.commands.init.command import FILES
 from freehold_cli.library.options import DEFAULT_REPORT_ROLE
 from freehold_cli.library.platform.plan_user import PLAN_ROLE
 from freehold_cli.library.platform.render import render
-from freehold_devstack.snowflake.engine.seed import SeedAccount
 from tests.harness.clients.gate import WAREHOUSE, Gate, Manifest, Verdict
 from tests.harness.fakes.clock import START_TIME
 from tests.harness.fakes.emulated_account import OUR_ROLE, SqlConnection
@@ -91,9 +90,8 @@ class Repository:
         self.gate.estate.role = role
         run_cli(self.gate.estate, "report", *options, "--output=json", f"--nightly-out={path}", has_cluster=False)
         self.gate.estate.role = OUR_ROLE
-        # The fakes give the report a shorter key, and a fixture of the module has no virtual time.
-        seed = SeedAccount()
-        return {**json.loads(path.read_text()), "accountKey": f"{seed.region}.{seed.locator}", "takenAt": days_ago(0)}
+        # A fixture of the module has no virtual time.
+        return {**json.loads(path.read_text()), "takenAt": days_ago(0)}
 
     def plan(self, manifests: Sequence[Manifest], *options: str, file: object = True, output: str = "json") -> Verdict:
         """Plan with the night's file, or with another text or document. With None, `--nightly` is not given."""

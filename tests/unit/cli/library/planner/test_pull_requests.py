@@ -27,7 +27,7 @@ from freehold_cli.library import console
 from freehold_cli.library.account.login import progress
 from freehold_cli.library.planner import session
 from freehold_cli.main import app
-from tests.harness.fakes.emulated_account import SEED, InterceptedClient, SqlConnection
+from tests.harness.fakes.emulated_account import InterceptedClient, SqlConnection
 from tests.harness.fakes.reconciler_rig import ReconcilerRig
 from tests.harness.permissions import entries
 from tests.unit.cli.cluster import RUNNER
@@ -107,7 +107,7 @@ def test_first_pull_request_brings_its_namespace_secret_and_provider_config(
     forbid(rig, "secrets", "databases", "schemas", "users")
     entries, code = plan([SCHEMA, DATABASE, USER, PROVIDER, SECRET, NAMESPACE], namespace="new")
     assert ([each["action"] for each in entries.values()], code) == (["create"] * 4, 2)
-    assert "logs in to account FREEHOLD.DEVSTACK" in entries["default"]["message"]
+    assert "logs in to account O.A" in entries["default"]["message"]
     assert entries["u"]["statements"] == ["CREATE USER \"U\" PASSWORD = '***'"]
 
 
@@ -341,7 +341,6 @@ OAUTH = {
 @pytest.fixture
 def stored_login(rig: ReconcilerRig) -> None:
     rig.apply_provider_config(**PROVIDER["spec"])
-    rig.kube.objects["providerconfigs", "n", "default"]["status"]["account"]["key"] = f"{SEED.region}.{SEED.locator}"
     for namespace in ("n", "new"):
         rig.kube.put(SECRETS, "login", namespace, data={"password": base64.b64encode(b"stored").decode()})
 
@@ -390,7 +389,7 @@ def test_new_account_is_planned_with_the_secret_of_the_manifests() -> None:
 @pytest.mark.usefixtures("stored_login")
 def test_edited_login_must_reach_the_verified_account(rig: ReconcilerRig) -> None:
     edited, allowed = provider(account="O-B", user="NEW"), "--allowed-hosts=o-b.snowflakecomputing.com"
-    assert "its account is FREEHOLD.DEVSTACK" in plan([edited], allowed)[0]["default"]["message"]
+    assert "its account is O.A" in plan([edited], allowed)[0]["default"]["message"]
     rig.kube.objects["providerconfigs", "n", "default"]["status"]["account"]["key"] = "R.OTHER"
     entries, code = plan([edited], allowed)
     assert ("freehold claims restore" in entries["default"]["message"], code) == (True, 1)

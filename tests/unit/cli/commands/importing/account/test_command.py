@@ -20,7 +20,7 @@ from freehold.snowflake.provider.config import ProviderConfigSpec
 from freehold.snowflake.tenancy.allowlists import Permissions
 from freehold_cli.library.account.login import session
 from freehold_cli.library.options import LoginOptions
-from tests.harness.fakes.emulated_account import ACCOUNT_FACTS, SEED
+from tests.harness.fakes.emulated_account import ACCOUNT_FACTS
 from tests.harness.fakes.estate import Estate
 from tests.harness.fakes.grants.granted_account import run_cli
 
@@ -99,7 +99,6 @@ async def test_login_has_the_permissions_of_its_provider_config(
 ) -> None:
     estate.kube.put(NAMESPACES, "annotated", metadata={"annotations": {DEFAULT_PROVIDER: "n/default"}})
     estate.apply_provider_config(allowedKinds=["*"])
-    estate.kube.objects["providerconfigs", "n", "default"]["status"]["account"]["key"] = f"{SEED.region}.{SEED.locator}"
     monkeypatch.setattr(KubeClient, "from_environment", lambda _context: estate.kube)
     monkeypatch.setattr(session, "SnowflakeClient", lambda *_, **__: estate.client())
     monkeypatch.setenv("SNOWFLAKE_USER", "U")

@@ -15,6 +15,8 @@ Metrics:
         The same with `daily_released_` for 0.2.0.
     daily_<case>_speedup: The seconds of 0.2.0 divided by those of the checkout.
     daily_statements_ratio: The highest ratio among the cases of the checkout's statements to those of 0.2.0.
+    daily_adoption_statements: Those of the first `apply` and of the controllers, until all resources are Ready. The
+        same with `daily_released_`. The details are the statements that the checkout sends more often.
 """
 
 from __future__ import annotations
@@ -27,12 +29,13 @@ from pathlib import Path
 
 from benchmarks.account.commands.cases import CASES, FIRST_APPLY
 from benchmarks.account.commands.repository import BASE, LEAVER_BRANCH
-from benchmarks.account.commands.runner import Run, Runner, export_programs
+from benchmarks.account.commands.runner import Adoption, Run, Runner, export_programs
 from benchmarks.account.commands.workload import NEW_PERSON, Workload
 from benchmarks.account.measurement import Measurement
 from tests.harness.processes.controllers import BIN
 
 _COMPARED_RELEASE = "5d209fe63"
+_SHOWN_SHAPES = 5
 
 _APPLY = CASES["apply"]
 _CASES = (
@@ -47,22 +50,28 @@ _CASES = (
 def measure(scale: float) -> Measurement:
     """Run the cases with both versions. Raise RuntimeError if one has not done its work."""
     workload = Workload(scale)
-    current = _run_cases(workload, BIN)
+    adoption, current = _run_cases(workload, BIN)
     with tempfile.TemporaryDirectory() as folder:
-        released = _run_cases(workload, export_programs(_COMPARED_RELEASE, Path(folder, "release")))
-    return summarize(current, released)
+        programs = export_programs(_COMPARED_RELEASE, Path(folder, "release"))
+        released_adoption, released = _run_cases(workload, programs)
+    metrics, ratios = _compare(current, released)
+    metrics["daily_adoption_statements"] = adoption.shapes.total()
+    metrics["daily_released_adoption_statements"] = released_adoption.shapes.total()
+    added = dict((adoption.shapes - released_adoption.shapes).most_common(_SHOWN_SHAPES))
+    return Measurement(metrics, {"daily_statements_ratio": ratios, "daily_adoption_statements": added})
 
 
-def _run_cases(workload: Workload, programs: Path) -> dict[str, Run]:
+def _run_cases(workload: Workload, programs: Path) -> tuple[Adoption, dict[str, Run]]:
     with tempfile.TemporaryDirectory() as folder, ExitStack() as stack:
         runner = Runner(stack, workload, Path(folder), programs)
-        runner.run(CASES[FIRST_APPLY])
+        adoption = runner.run(CASES[FIRST_APPLY]).adoption
+        assert adoption is not None
         runner.add_webhook_and_latency()
-        return {case.name: runner.run(case) for case in _CASES}
+        return adoption, {case.name: runner.run(case) for case in _CASES}
 
 
-def summarize(current: Mapping[str, Run], released: Mapping[str, Run]) -> Measurement:
-    """Return the metrics of the runs of both versions, which are given by the names of their cases."""
+def _compare(current: Mapping[str, Run], released: Mapping[str, Run]) -> tuple[dict[str, float], dict[str, float]]:
+    """Return the metrics of the runs of both versions, and the ratio of their statements for each case."""
     metrics: dict[str, float] = {}
     ratios: dict[str, float] = {}
     for name in current:
@@ -73,4 +82,4 @@ def summarize(current: Mapping[str, Run], released: Mapping[str, Run]) -> Measur
         metrics[f"daily_{name}_speedup"] = released[name].seconds / current[name].seconds
         ratios[name] = current[name].shapes.total() / max(released[name].shapes.total(), 1)
     metrics["daily_statements_ratio"] = max(ratios.values())
-    return Measurement(metrics, {"daily_statements_ratio": ratios})
+    return metrics, ratios

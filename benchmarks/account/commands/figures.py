@@ -68,7 +68,7 @@ def summarize(usual: Mapping[str, Run], large: Mapping[str, Run]) -> Measurement
                 metrics[f"{size}_{name}_mib"] = run.mib
                 details[f"{size}_{name}_statements"] = dict(run.shapes.most_common(_SHOWN_SHAPES))
                 if run.adoption:
-                    metrics[f"{size}_adoption_statements"] = run.adoption.statements
+                    metrics[f"{size}_adoption_statements"] = run.adoption.shapes.total()
                     metrics[f"{size}_adoption_controller_mib"] = run.adoption.controller_mib
     if "plan_rules" in large:
         metrics["large_plan_cpu_seconds"] = large["plan_rules"].cpu_seconds

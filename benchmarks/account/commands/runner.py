@@ -45,7 +45,7 @@ _STALL_SECONDS = 400
 class Adoption:
     """The statements until all resources are Ready, and the peak resident memory of the larger controller."""
 
-    statements: int
+    shapes: Counter[str]
     controller_mib: float
 
 
@@ -159,13 +159,16 @@ class Runner:
             seconds = time.monotonic() - started
         self._require_work(case, arguments, result)
         cpu_seconds, kib = map(float, usage.read_text().split())
-        shapes = Counter(shape_of(entry.text) for entry in self._emulator.since(first))
+        shapes = self._count_shapes(first)
         if case.has_cluster:
             self._cluster.settle(is_adopting=case.name == FIRST_APPLY)
         adoption = None
         if case.name == FIRST_APPLY:
-            adoption = Adoption(self._emulator.sequence - first, self._cluster.peak_mib)
+            adoption = Adoption(self._count_shapes(first), self._cluster.peak_mib)
         return Run(shapes, cpu_seconds, kib / 1024, seconds, adoption)
+
+    def _count_shapes(self, first: int) -> Counter[str]:
+        return Counter(shape_of(entry.text) for entry in self._emulator.since(first))
 
     def _require_work(self, case: Case, arguments: Sequence[str], result: subprocess.CompletedProcess[str]) -> None:
         evidence = case.evidence.format(w=self._workload)

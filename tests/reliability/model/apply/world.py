@@ -61,7 +61,7 @@ class Run:
         return " ".join(self.output.getvalue().split())
 
     def find_permission(self) -> str:
-        """Return the row of the table in docs/reference/apply.md that lets it apply, or an empty string."""
+        """Return the case of "Several people" in docs/reference/apply.md that lets it apply, or an empty string."""
         last = self.previous
         if last is None:
             return "no record"

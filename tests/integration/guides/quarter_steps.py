@@ -305,7 +305,7 @@ def preview_pull_request(quarter: Quarter) -> None:
     reader = quarter.reader
     clone = "ANALYTICS_PROD_PR_7"
     cloned = f"{clone}.MARTS.SALES"
-    quarter.edit("Preview a pull request")
+    quarter.edit("Give each pull request a database")
     apply, delete = prepare_preview(reader.data, "ANALYTICS_PROD", "DBT_CI", 7, reader.folder)
     quarter.merge()
     quarter.run_as_cluster_admin(apply)

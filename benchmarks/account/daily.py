@@ -65,7 +65,7 @@ def _run_cases(workload: Workload, programs: Path) -> tuple[Adoption, dict[str, 
     with tempfile.TemporaryDirectory() as folder, ExitStack() as stack:
         runner = Runner(stack, workload, Path(folder), programs)
         adoption = runner.run(CASES[FIRST_APPLY]).adoption
-        assert adoption is not None
+        assert adoption is not None  # noqa: S101
         runner.add_webhook_and_latency()
         return adoption, {case.name: runner.run(case) for case in _CASES}
 

@@ -102,8 +102,8 @@ class Reason(StrEnum):
     """A user or role in `members` of a RoleAccess does not exist. It gets the role if it is created. Remedy: Wait if
     the member is being created. Otherwise remove it, or correct its name."""
     OBJECT_NOT_FOUND = "ObjectNotFound"
-    """An object or grantee that a grant names was dropped. The grants are made again if it is created. Remedy: If it
-    will not return, remove it from the spec, or delete the resource."""
+    """An object or grantee that a grant names was dropped. The grants are made again if its owner creates it again.
+    Remedy: If it will not return, remove it from the spec, or delete the resource."""
     NOT_DECLARED = "NotDeclared"
     """The role, share or service user has grants that no resource declares. Remedy: Declare them, revoke them, or
     change `spec.undeclared` of the role. In a repository with a platform file, `freehold import --role NAME` declares

@@ -327,7 +327,8 @@ def missing_members_note(decisions: Iterable[Decision]) -> str:
         return ""
     return (
         f"spec.members: not found in Snowflake: {format_names(members)}. Each gets the role as soon as it is created. "
-        "If you do not expect that, remove the member or correct its name."
+        "One that has existed before needs a confirmation if its earlier owner differs or is not known. "
+        "If you do not expect it to be created, remove the member or correct its name."
     )
 
 
@@ -338,7 +339,7 @@ def dropped_note(dropped: Collection[TypedName]) -> str:
     names = format_names(sorted(f"{object_type.lower()} {name}" for object_type, name in dropped))
     return (
         f"no longer found in Snowflake: {names}. The grants are made again if its owner creates it again. "
-        f"{DROPPED_REMEDY}"
+        f"If that owner is not known, they need a confirmation. {DROPPED_REMEDY}"
     )
 
 

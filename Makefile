@@ -47,7 +47,7 @@ recording: $(READY) ## Run the demo, and write its output and its recording to d
 	@$(BIN)/python -m release.recording .venv/demo.txt
 
 .PHONY: screenshot
-screenshot: $(READY) demo ## Run the demo, and write the README's screenshot of its access review; needs Chromium
+screenshot: $(READY) demo ## Run the demo, and write the manual's screenshot of its access review; needs Chromium
 	@$(BIN)/python -m release.screenshot
 
 .PHONY: demo-down

@@ -1,4 +1,4 @@
-"""`make screenshot`: write the README's image of the access review that `make demo` has written."""
+"""`make screenshot`: write the manual's image of the access review that `make demo` has written."""
 
 from __future__ import annotations
 

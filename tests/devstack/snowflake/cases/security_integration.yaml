@@ -130,7 +130,7 @@ OAuth for a custom client:
   - {sql: ALTER SECURITY INTEGRATION i REFRESH OAUTH_CLIENT_SECRET_2, status: Statement executed successfully.}
   - SELECT SYSTEM$SHOW_OAUTH_CLIENT_SECRETS('I')
   - GRANT USAGE ON INTEGRATION i TO ROLE r
-  - {as: R, sql: DESCRIBE INTEGRATION i}
+  - {as: R, sql: DESCRIBE INTEGRATION i, error: '003001', sqlstate: '42501', text: OWNERSHIP}
   - {sql: SELECT SYSTEM$SHOW_OAUTH_CLIENT_SECRETS('I'), error: '003001', sqlstate: '42501'}
   - {sql: ALTER SECURITY INTEGRATION i SET ENABLED = FALSE, error: '003001', sqlstate: '42501'}
   - {sql: CREATE SECURITY INTEGRATION j TYPE = OAUTH OAUTH_CLIENT = TABLEAU_SERVER, error: '003001', sqlstate: '42501'}

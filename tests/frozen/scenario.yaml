@@ -217,7 +217,7 @@ postgres:
           connectionPooler: {instances: 1, mode: transaction}
           backup: {barmanObjectStore: {destinationPath: "s3://backups/orders"}}
           template: {objectStore: {configuration: {s3Credentials: {inheritFromIAMRole: true}}}}
-      PostgresCluster/orders: {class: standard}
+      PostgresCluster/orders: {class: standard, allowedRoleOptions: [additionalRoles]}
       PostgresDatabase/shop:
         clusterRef: {name: orders}
         databases:
@@ -228,6 +228,10 @@ postgres:
             deletionPolicy: Delete
             parameters: {statement_timeout: 30s}
           - {name: a_database_with_a_name_that_is_long_for_a_secret, deletionPolicy: Delete}
+      PostgresRole/kim:
+        clusterRef: {name: orders}
+        name: kim
+        databases: [{name: shop, level: Read}]
       PostgresDatabase/kept:
         clusterRef: {name: orders}
         databases: [{name: kept, deletionPolicy: Retain}]

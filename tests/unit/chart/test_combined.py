@@ -48,7 +48,7 @@ def test_doctor_finds_both_domains(manifests: list[dict[str, Any]]) -> None:
     [
         ("schema.enabled=false", "controllers.combined requires account.enabled and schema.enabled"),
         ("schema.replicas=0", "set account.replicas instead"),
-        ("schema.resources.limits.memory=1Gi", "schema.resources has no effect with controllers.combined"),
+        ("schema.resources.limits.memory=2Gi", "schema.resources has no effect with controllers.combined"),
     ],
 )
 def test_contradictory_value_is_rejected(value: str, message: str) -> None:

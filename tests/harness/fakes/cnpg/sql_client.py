@@ -172,7 +172,7 @@ def _execute(instance: Instance, database: Database, statement: str) -> None:
             if instance.databases[name].sessions and "(FORCE)" not in options:
                 raise SqlError("55006")
             del instance.databases[name]
-        case ["CREATE" | "COMMENT", *_] | ["ALTER", "ROLE", _, "WITH", "PASSWORD", "NULL"]:
+        case ["CREATE" | "COMMENT", *_] | ["ALTER", "ROLE", _, "WITH", "PASSWORD", "NULL"] | ["GRANT", _, "TO", *_]:
             _change_role(instance, statement)
         case ["DROP", "ROLE", role]:
             _drop_role(instance, role)
@@ -203,6 +203,9 @@ def _change_role(instance: Instance, statement: str) -> None:
             instance.roles[role].comment = statement.split("'")[1]
         case ["ALTER", "ROLE", role, "WITH", "PASSWORD", "NULL"]:
             instance.roles[role].password = None
+        case ["GRANT", parent, "TO", role, *_]:
+            attributes = instance.roles[role].attributes
+            instance.roles[role].attributes = replace(attributes, in_roles=attributes.in_roles | {parent})
 
 
 def _drop_role(instance: Instance, role: str) -> None:

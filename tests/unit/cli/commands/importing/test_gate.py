@@ -27,9 +27,10 @@ def gate(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Gate:
     gate = Gate(tmp_path, setup=(*SETUP, "GRANT USAGE ON DATABASE SALES TO ROLE ANALYST"))
     (tmp_path / "head").mkdir()
     monkeypatch.chdir(tmp_path / "head")
-    # The plan asks the emulator for the name of the account, which must be the one that the import has written.
+    # The import and the plan take the account from their sessions, and it must be that of the ProviderConfig.
     facts = replace(ACCOUNT_FACTS, organization="FREEHOLD", account_name="DEVSTACK")
     monkeypatch.setattr(granted_account, "ACCOUNT_FACTS", facts)
+    monkeypatch.setattr("tests.harness.clients.gate.ACCOUNT_FACTS", facts)
     run(gate, "import", "--namespace=n", "--role=ANALYST")
     config = {**PROVIDER_CONFIG, "spec": {**PROVIDER_CONFIG["spec"], "account": "FREEHOLD-DEVSTACK"}}
     Path("manifests/providerconfig.yaml").write_text(yaml.safe_dump(config))

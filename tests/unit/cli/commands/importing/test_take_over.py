@@ -79,7 +79,7 @@ async def test_adoption_and_removal_of_the_component_have_no_warnings(estate: Es
     plan = await estate.whole_plan(specs)
     # The cluster declares none of the imported access yet, so it counts as a gain.
     assert re.fullmatch(
-        f"[^;]+ keep access that is newly declared; {len(specs)} to adopt; some effects are not known",
+        f"[^;]+ keep access that is newly declared; {len(specs)} to adopt",
         Review(plan).headline,
     )
     assert notes(plan) == []

@@ -69,7 +69,7 @@ def test_import_is_adopted_without_a_write_or_a_warning(edition: Edition, tmp_pa
     notes = [note for entry in plan.entries for note in entry.notes]
     # The cluster declares none of the imported access yet, so it counts as a gain.
     assert re.fullmatch(
-        f"[^;]+ keep access that is newly declared; {len(specs)} to adopt; some effects are not known",
+        f"[^;]+ keep access that is newly declared; {len(specs)} to adopt",
         Review(plan).headline,
     )
     assert (notes, list(plan.warnings)) == ([], [])

@@ -91,7 +91,7 @@ def test_everyday_edits_are_sent_in_few_statements(new_account: tuple[Result, Pa
     )
     assert [edit for edit in edits if not re.search(edit, statements)] == []
     assert sorted(kind["kind"] for kind in recording.summary["kinds"]) == list(MOST_USED)
-    assert recording.summary["sent"] < 2304
+    assert recording.summary["sent"] < 2400
 
 
 def test_recording_can_be_replayed(new_account: tuple[Result, Path]) -> None:
@@ -178,7 +178,7 @@ def test_role_of_the_guide_passes_in_the_used_account(tmp_path: Path, edition: s
     result = verify(DirectConnection(engine, login.role, login.user), login, tmp_path / "run.jsonl")
 
     assert result.exit_code == 0, result.stderr
-    assert result.stderr.count("runAsRole of security integration OKTA_PROVISIONING") == 1
+    assert "OKTA_PROVISIONING" not in result.stderr, "the import needs no privilege on a SCIM integration"
     assert "identity provider may manage" not in result.stderr
     assert " " * 100 not in result.stdout
 

@@ -131,6 +131,6 @@ def test_time_of_each_file_is_appended(examples: pytest.Pytester) -> None:
 
 def test_each_path_of_the_core_exists() -> None:
     lines = (ROOT / "tests/core.txt").read_text().splitlines()
-    paths = [line for line in lines if line and not line.startswith("#")]
+    paths = [line.removeprefix("--ignore=") for line in lines if line and not line.startswith("#")]
     assert paths
     assert [path for path in paths if not (ROOT / path.partition("::")[0]).exists()] == []

@@ -86,7 +86,7 @@ def test_denial_stops_only_its_resource_and_the_fix_does_not_wait_for_the_retrie
     platform.write("denied.yaml", "Warehouse", "second", {"name": "LOADING"})
     platform.write("allowed.yaml", "Warehouse", "allowed", {"name": "ALLOWED"})
     application.commit()
-    application.wait_until(lambda status: "denied the request" in str(status["operationState"]), "the denial")
+    application.wait_until(lambda status: "denied the request" in str(status.get("operationState")), "the denial")
     platform.tenant.wait_ready("Warehouse", "allowed")
     denied = application.status
     assert denied["sync"]["status"] == "OutOfSync"

@@ -115,8 +115,8 @@ class Argo(Tool):
         head = self._application.git("rev-parse", "HEAD")
 
         def has_finished(status: dict[str, Any]) -> bool:
-            operation = status["operationState"]
-            return bool(operation["phase"] == "Succeeded" and operation["syncResult"]["revision"] == head)
+            operation = status.get("operationState", {})  # Argo CD clears it when it starts a sync
+            return bool(operation.get("phase") == "Succeeded" and operation["syncResult"]["revision"] == head)
 
         self._application.wait_until(has_finished, "the sync to finish")
         stored = {path: self._control_plane.api.get(path) for path in self.inventory}

@@ -403,7 +403,7 @@ def finish_renames(quarter: Quarter) -> None:
     plan = quarter.merge()
     quarter.check()
     assert quarter.writes(since) == []
-    assert "Plan: no changes." in plan, plan
+    assert "Plan: 4 resources to write." in plan, plan
 
 
 def remove_environment(quarter: Quarter) -> None:

@@ -280,9 +280,13 @@ async def test_omitted_future_grant_gives_an_event_only_if_it_lasts_and_nothing_
     assert ("GrantedAtResync" in dict(rig.events)) != is_waiting
 
 
+@pytest.mark.parametrize("is_declared", [False, True])
 async def test_reader_of_a_schema_waits_silently_for_one_of_the_database_that_lacks_a_dependency(
-    rig: WatchedRig,
+    rig: WatchedRig, is_declared: bool
 ) -> None:
+    if is_declared:
+        rig.cached_kinds = (*rig.cached_kinds, "Warehouse")
+        rig.apply("Warehouse", "late", {"name": "LATE"})
     await rig.follow(eng := rig.declare("ENG", warehouses=[{"name": "LATE", "level": "Use"}]))
     assert rig.sync_error(eng).startswith("DependencyNotReady")
     rig.require_before_each_write("SELECT", "ENG")

@@ -332,7 +332,7 @@ def test_plan_on_the_old_cluster_shows_what_the_upgrade_sends(cli: Path, install
     installation.created_until = team.emulator.sequence
     team.annotate("MaskingPolicy", "hidden", reconcile_now="1")
     team.wait_for_reason("MaskingPolicy", "hidden", "ChangedExternally", deadline=RETRY_DEADLINE)
-    (role,) = (manifest for manifest in installation.manifests if manifest["kind"] == "AccountRole")
+    role = installation.manifests[installation.resources.index(("AccountRole", "loader"))]
     role["spec"] = role["spec"] | {"undeclared": {"members": "Revoke", "gracePeriod": "24h"}}
 
     result = run_plan(cli, installation, "--all")

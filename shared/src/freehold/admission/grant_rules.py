@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import NamedTuple, get_args
 
@@ -28,7 +28,7 @@ from freehold.catalog.resolve import Provider, read_pause, resolve_provider
 from freehold.claims.confirmation import Token
 from freehold.claims.model import CLAIM, BulkBinding, Claim, ClaimSpec, GrantRecord, OwnerConsent
 from freehold.claims.store import ClaimLister
-from freehold.kube.conditions import RECONCILING, get_conditions, is_current
+from freehold.kube.conditions import RECONCILING, STALLED, get_conditions, is_current
 from freehold.kube.errors import Forbidden
 from freehold.kube.getter import ResourceGetter
 from freehold.kube.objects import Key, Object
@@ -54,6 +54,9 @@ from freehold.snowflake.tenancy.request import AccessRequest
 from freehold.snowflake.tenancy.verbs import required_verbs
 
 _IsRefused = Callable[[TouchedObject], Awaitable[bool]]
+
+FIRST_APPLY_PERIOD = timedelta(minutes=5)
+"""Time in which the resources of one apply are expected to become ready."""
 
 _DATABASE_DEPTH = 1
 _SCHEMA_DEPTH = 2
@@ -191,6 +194,7 @@ class ClusterRules:
         is_moved: Returns True if a resource has an entry under the new name of a pending rename.
         owners: Returns the `owners` in the cached claims of a namespace that name an object.
         taken: Returns the result of `find_taken`.
+        now: The API server's time. Without it, a resource that waits for a dependency counts as failing.
     """
 
     lister: ClaimLister
@@ -207,6 +211,7 @@ class ClusterRules:
     is_moved: Callable[[Object, Identity], Awaitable[bool]] | None = None
     owners: Callable[[str, Identity], Iterable[Mapping[str, str]]] = lambda *_: ()
     taken: Callable[[Collection[str]], Awaitable[Mapping[Identity, Key]]] = _nothing_taken
+    now: datetime | None = None
 
     @property
     def namespace(self) -> str:
@@ -285,7 +290,7 @@ class ClusterRules:
         """
         with suppress(Forbidden):
             holder = await self.get(KINDS[rule.holder.kind].resource.path, rule.holder.namespace, rule.holder.name)
-            if holder is None or _is_failing(holder) or await read_pause(holder, self.get):
+            if holder is None or _is_failing(holder, self.now) or await read_pause(holder, self.get):
                 return None
             if with_resource(rule, holder).declared:
                 return rule.with_refused(await self.find_refused(rule, objects))
@@ -563,18 +568,21 @@ def _inherits_from(rule: GrantRule, identity: Identity) -> bool:
     return False
 
 
-def _is_failing(resource: Object) -> bool:
+def _is_failing(resource: Object, now: datetime | None) -> bool:
     """Return True if the last reconcile of a resource has failed, and not merely waited for its turn or next slice.
 
-    In a first apply, the writer of a database often waits for its warehouse. That is no failure until it stalls, or the
-    reader of one schema would skip its future grants and warn.
+    In a first apply, the writer of a database waits for its role, warehouse or tag, and its status still says so while
+    it makes its future grants. If that counted, the reader of one schema would be Ready without its own. A wait counts
+    once it stalls or outlasts the apply, so that it does not hold back the reader.
     """
     if is_current(resource, RECONCILING):
         return False
-    return any(
-        condition.status == "False" and condition.reason not in (Reason.FUTURE_GRANTS_PENDING, Reason.IN_PROGRESS)
-        for condition in get_conditions(resource, "Synced")
-    )
+    synced = next(iter(get_conditions(resource, "Synced")), None)
+    if synced is None or synced.status != "False":
+        return False
+    if synced.reason == Reason.DEPENDENCY_NOT_READY and now and not is_current(resource, STALLED):
+        return now - synced.last_transition_time > FIRST_APPLY_PERIOD
+    return synced.reason not in (Reason.FUTURE_GRANTS_PENDING, Reason.IN_PROGRESS)
 
 
 async def _is_refused_by_owner(owners: OwnerLookup, objects: Objects, touched: TouchedObject) -> bool:

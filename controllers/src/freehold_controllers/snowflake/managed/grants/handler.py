@@ -8,7 +8,7 @@ from datetime import timedelta
 from functools import partial
 from typing import ClassVar
 
-from freehold.admission.grant_rules import ClusterRules, declared_rule, rule_of
+from freehold.admission.grant_rules import FIRST_APPLY_PERIOD, ClusterRules, declared_rule, rule_of
 from freehold.api.blocked import Blocked, Retry
 from freehold.api.reasons import Reason
 from freehold.base.clock import monotonic
@@ -67,9 +67,6 @@ from freehold_controllers.snowflake.managed.objects import rename
 
 _UNSUPPORTED_RETRY_INTERVAL = timedelta(hours=6)
 """Time after which a skipped privilege is tried again, because the account may have been upgraded."""
-
-_FIRST_APPLY_PERIOD = timedelta(minutes=5)
-"""Time in which the resources of one apply are expected to become ready."""
 
 
 class GrantHandler:
@@ -381,6 +378,7 @@ class ResourceRules:
             partial(is_moved_entry, deps),
             deps.current_claims.owners,
             partial(find_taken, self.prepared),
+            deps.now,
         )
         # The members and the privileges share the listing of the roles, even if no earlier one is acceptable.
         return RuleSet(deps, managed, self.rules, cluster, min(self.ctx.not_before, monotonic()), reserve)
@@ -557,7 +555,7 @@ class ResourceRules:
         may_end = bool(plan.limits.shut_out_containers) and not client.snowflake.is_dry_run
         writer.report_notice(Reason.GRANTED_AT_RESYNC, note, suppress_event=may_end)
         is_waiting = any(decision.awaited_futures for decision in decisions)
-        if may_end and not is_waiting and writer.has_notice_lasted(Reason.GRANTED_AT_RESYNC, _FIRST_APPLY_PERIOD):
+        if may_end and not is_waiting and writer.has_notice_lasted(Reason.GRANTED_AT_RESYNC, FIRST_APPLY_PERIOD):
             writer.record_event(Reason.GRANTED_AT_RESYNC, note, type_="Warning")
 
     async def _conclude(self, plan: GrantPlan | None, problems: Sequence[Blocked]) -> Outcome:

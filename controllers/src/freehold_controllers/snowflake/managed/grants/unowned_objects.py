@@ -19,7 +19,7 @@ from freehold.base.text import format_time
 from freehold.catalog.resolve import Resolved, resolve
 from freehold.claims.model import CLAIM, Claim, ClaimSpec, GrantRecord
 from freehold.claims.renames import NameChange, requested_identity, with_containers
-from freehold.kube.conditions import RECONCILING, get_conditions, is_applied
+from freehold.kube.conditions import get_conditions, is_applied
 from freehold.kube.objects import Key, Object
 from freehold.snowflake.grants.grant import Grantee
 from freehold.snowflake.kinds.all_kinds import KINDS, object_identity
@@ -39,8 +39,7 @@ async def find_waiting_rules(
 ) -> dict[Binding, ReconcileError]:
     """Return the new rules that name an unowned object or grantee, or a name inside one, each with its wait.
 
-    The awaited objects are recorded in the claims of the rules. The resource is `Reconciling`, because it applies its
-    other rules meanwhile. Otherwise the reader of a schema would take it for failing, and omit its own future grants.
+    The awaited objects are recorded in the claims of the rules.
     """
     new_rules = []
     for handle in handles:
@@ -54,8 +53,7 @@ async def find_waiting_rules(
             claim_names = {identity.hash for identity in awaited}.union(rule.record.awaited_objects or ())
             await handle.update_record(GrantRecord, awaited_objects=tuple(sorted(claim_names)), undeclared_at=None)
             first = awaited[0]
-            preposition = "to" if first == named[0] else "on"
-            waiting[rule.binding] = _waiting_for(first, unowned[first], preposition, condition=RECONCILING)
+            waiting[rule.binding] = _waiting_for(first, unowned[first], "to" if first == named[0] else "on")
         elif wait := await _await_edit(prepared, handle, named):
             waiting[rule.binding] = wait
     return waiting
@@ -97,9 +95,7 @@ async def _await_edit(
         "and has not created, adopted or renamed it."
     )
     remedy = "Remove the name from the spec before then, unless the grant is meant for the existing object."
-    return ReconcileError.waiting(
-        Reason.DEPENDENCY_NOT_READY, message, retry_after=remaining, remedy=remedy, condition=RECONCILING
-    )
+    return ReconcileError.waiting(Reason.DEPENDENCY_NOT_READY, message, retry_after=remaining, remedy=remedy)
 
 
 async def find_taken(prepared: PreparedResource | None, object_classes: Collection[str]) -> dict[Identity, Key]:
@@ -206,11 +202,10 @@ def _subject(identity: Identity, preposition: str) -> str:
     return f"{preposition} {identity.namespace_class} {qualified(identity.parts)}"
 
 
-def _waiting_for(identity: Identity, declaring: Key, preposition: str, condition: str | None = None) -> ReconcileError:
+def _waiting_for(identity: Identity, declaring: Key, preposition: str) -> ReconcileError:
     subject = _subject(identity, preposition)
     message = f"nothing is granted {subject} until {declaring}, which declares it, has created, adopted or renamed it"
-    waiting_for = WaitingFor.resource(declaring)
-    return ReconcileError.waiting(Reason.DEPENDENCY_NOT_READY, message, waiting_for=waiting_for, condition=condition)
+    return ReconcileError.waiting(Reason.DEPENDENCY_NOT_READY, message, waiting_for=WaitingFor.resource(declaring))
 
 
 async def _find_unowned(prepared: PreparedResource, objects: Collection[Identity]) -> dict[Identity, Key]:

@@ -297,6 +297,22 @@ async def test_reader_of_a_schema_waits_silently_for_one_of_the_database_that_la
     assert "GrantedAtResync" not in dict(rig.events)
 
 
+@pytest.mark.parametrize("has_lasted", [False, True])
+async def test_reader_of_a_schema_relies_on_one_of_the_database_that_waits_for_its_role_only_at_first(
+    rig: WatchedRig, has_lasted: bool
+) -> None:
+    await rig.add("ENG")
+    rig.apply("AccountRole", "eng", {"name": "ENG"})
+    await rig.reconcile(eng := rig.access({"roleRef": {"name": "eng"}, **SPECS["ENG"]}, "eng"))
+    assert rig.sync_error(eng).startswith("DependencyNotReady")
+    if has_lasted:
+        for condition in rig.stored(eng)["status"]["conditions"]:
+            condition["lastTransitionTime"] = "2020-01-01T00:00:00Z"
+    await rig.reconcile(key := rig.declare("BI"))
+    assert rig.sync_error(key).partition(":")[0] == ("" if has_lasted else "FutureGrantsPending")
+    assert bool(rig.notice(key, "GrantedAtResync")) == has_lasted
+
+
 @pytest.mark.parametrize("consents", [True, False])
 async def test_reader_in_another_namespace_waits_only_if_the_database_reader_may_grant_there(
     rig: WatchedRig, consents: bool

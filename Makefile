@@ -80,7 +80,7 @@ test-core: programs ## Run the slow tests that a merge requires, which tests/cor
 test-nodes: node-programs ## Install the chart on a real node with cert-manager, and test the demo there; needs root and Go
 	$(PYTEST) tests/e2e/test_demo.py
 
-PARTS = test test-unit test-controllers test-integration test-reliability test-cluster test-e2e
+PARTS = test test-unit test-controllers test-guides test-integration test-reliability test-cluster test-e2e
 SLOW_WITHOUT_CLUSTER = -m 'slow and not ($(CLUSTER))' -n $(WORKERS)
 
 .PHONY: test-all
@@ -97,9 +97,15 @@ test-controllers: programs ## Run the integration tests of the Snowflake control
 	@$(BIN)/python -m freehold_devstack.build.conda install argocd
 	DRILL_TEAMS=8 $(PYTEST) $(CONTROLLER_TESTS) $(SLOW_WITHOUT_CLUSTER)
 
+GUIDE_TESTS = $(addprefix tests/integration/,clients demo guides importing teams upgrade)
+
+.PHONY: test-guides
+test-guides: programs ## Run the integration tests that follow the guides, with the demo, real clients and upgrades
+	$(PYTEST) $(GUIDE_TESTS) $(SLOW_WITHOUT_CLUSTER)
+
 .PHONY: test-integration
-test-integration: programs ## Run the other integration tests, with the demo and real clients
-	$(PYTEST) tests/integration $(CONTROLLER_TESTS:%=--ignore %) $(SLOW_WITHOUT_CLUSTER)
+test-integration: programs ## Run the other integration tests
+	$(PYTEST) tests/integration $(addprefix --ignore ,$(CONTROLLER_TESTS) $(GUIDE_TESTS)) $(SLOW_WITHOUT_CLUSTER)
 
 .PHONY: test-reliability
 test-reliability: programs ## Run the property and model tests

@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [test, test-unit, test-controllers, test-integration, test-reliability, test-cluster, test-e2e]
+        part: [test, test-unit, test-controllers, test-guides, test-integration, test-reliability, test-cluster, test-e2e]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: {persist-credentials: false, fetch-depth: 0} # the upgrade tests run the released commits

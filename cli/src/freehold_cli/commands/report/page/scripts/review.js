@@ -27,7 +27,7 @@ function overview() {
   if (report.use) tiles.push(tile(["use"], UNUSED_ACCESS, peopleIn("people").length, isUseUncertain()));
   // The databases of Snowflake, of Freehold and of each person would displace the company's own.
   const startingPoints = databases.filter((database) =>
-    !/^"?(SNOWFLAKE(_|$)|FREEHOLD_USAGE$|USER\$)/.test(database.name)
+    !/^"?(SNOWFLAKE(_|$)|FREEHOLD_USAGE$|(USER|DROPPED_USER|ORGDATACLOUD|NATIVEAPP)\$)/.test(database.name)
   );
   const invitation = {
     title: "Who can read a table, and why?",

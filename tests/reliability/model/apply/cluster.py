@@ -42,11 +42,14 @@ class Cluster(Estate):
     @property
     def specs(self) -> Specs:
         """The members of the apply set that are not being deleted, without their pauses."""
+        return self.find_specs(deleting=False)
+
+    def find_specs(self, *, deleting: bool) -> Specs:
         resources = (Object(self.stored(key)) for key in self.keys)
         return {
             str(resource.key): deep_copy({name: value for name, value in resource.spec.items() if name != "paused"})
             for resource in resources
-            if PART_OF in resource.labels and not resource.deleting
+            if PART_OF in resource.labels and resource.deleting == deleting
         }
 
 

@@ -50,6 +50,7 @@ class Run:
     planned: Specs
     previous: Run | None
     overrides: bool = False
+    terminating: Specs = field(default_factory=dict)
     output: io.StringIO = field(default_factory=io.StringIO)
     shown: str = ""
     written: list[str] = field(default_factory=list)
@@ -59,6 +60,12 @@ class Run:
     @property
     def text(self) -> str:
         return " ".join(self.output.getvalue().split())
+
+    @property
+    def is_empty(self) -> bool:
+        """True if there is nothing to write. A terminating resource can be created again only once it is gone."""
+        declared = to_specs(self.files)
+        return declared == self.planned | {name: spec for name, spec in self.terminating.items() if name in declared}
 
     def find_permission(self) -> str:
         """Return the case of "Several people" in docs/reference/apply.md that lets it apply, or an empty string."""
@@ -234,6 +241,7 @@ class World:
     def run(self, clone: Clone, fate: str, override: str = "") -> tuple[Run, int | None]:
         """Run the command and judge it. The exit code of a killed run is None."""
         run = Run(clone, clone.files, clone.branch, clone.log(), self.cluster.specs, self.last, bool(override))
+        run.terminating = self.cluster.find_specs(deleting=True)
         fatal_write = self.random.choice((0, 1, 1, 1, 2, 2, 3))
         requests: list[None] = []
 
@@ -303,11 +311,10 @@ class World:
             assert to_specs(last.files).get(name) in known, f"{name} undoes an apply that the checkout lacks"
 
     def _judge_run(self, run: Run, code: int | None) -> None:
-        is_empty = run.planned == to_specs(run.files)
-        permission = "empty plan" if is_empty else run.find_permission() or ("override" if run.overrides else "")
+        permission = "empty plan" if run.is_empty else run.find_permission() or ("override" if run.overrides else "")
         self.reached[permission or "refused"] += 1
         assert (_REFUSAL in run.text) == (not permission), f"{permission or 'no permission'}: {run.text}"
-        if is_empty or not permission:
+        if run.is_empty or not permission:
             assert not run.has_record
         if not permission:
             assert code == 1

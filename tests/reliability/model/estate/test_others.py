@@ -129,3 +129,10 @@ def test_rule_does_not_forget_a_moved_table_because_of_listings_that_another_rul
 def test_successor_reports_the_new_name_of_its_object() -> None:
     succession = Step("rename_resources", {"file": None, "order": "apply first", "replaces": True, "then": SETTLE})
     play([begin(), others("role", "renames"), succession])
+
+
+def test_plan_that_renames_a_role_denies_its_grant_on_a_table_whose_swap_is_not_noticed_yet() -> None:
+    first = Step("begin", {**begin("table").arguments, "by_name": False, "webhook": False, "planned": True})
+    crash = ("idle", 444, (4, "crash, late delivery", "grants on future tables"))
+    swap = Step("others", {"changes": [("table", "clones and swaps")], "then": crash})
+    play([first, swap, Step("rename_and_remove", {"renamed": [3], "removed": 45, "then": SETTLE})])

@@ -11,7 +11,7 @@ from graphlib import CycleError, TopologicalSorter
 from itertools import chain
 from typing import NamedTuple
 
-from freehold.api.reasons import Reason
+from freehold.api.reasons import OBJECT_LOST, Reason
 from freehold.base.clock import monotonic
 from freehold.base.concurrency import run_concurrently
 from freehold.claims.model import CLAIM
@@ -140,7 +140,9 @@ class Scheduler:
             await self._reconcile_batch(batch)
             await _follow_pointers(follower)
             self._wakes.update(self._woken)
-            self._retry_blocked(key for key in self._woken if self._wakes[key] <= _MAX_WAKES)
+            woken = [key for key in self._woken if self._wakes[key] <= _MAX_WAKES]
+            self._retry_blocked(woken)
+            self._queue.update(filter(self._has_passed_with_lost_object, woken))
             self._woken.clear()
             self._queue |= self._affected
             self._affected.clear()
@@ -226,6 +228,16 @@ class Scheduler:
         self._update_caches(before, after)
         self._woken.update(key for key, _priority in self._run.deps.tracker.keys_to_enqueue(before, after))
         self._affected |= find_woken(self._run.deps.claim_index, before, after)
+
+    def _has_passed_with_lost_object(self, key: Key) -> bool:
+        """Return True if a resource has succeeded, and refers to one that has found its object missing or replaced.
+
+        The rename of a role comes first, and brings its grants before the table that someone has swapped.
+        """
+        if key not in self.outcomes or self.outcomes[key].blocked:
+            return False
+        referenced = (self.outcomes.get(other) for other in referenced_keys(self.resources[key]))
+        return any(outcome and outcome.blocked and outcome.blocked.reason in OBJECT_LOST for outcome in referenced)
 
     def _retry_after_progress(self) -> None:
         """Enqueue the blocked resources for which something has happened since their last attempt."""

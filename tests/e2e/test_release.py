@@ -256,8 +256,8 @@ def reinstall_from_registry_resumes_ownership_and_only_reads(lifecycle: ReleaseL
         " --set enabledFamilies={all}"
     )
     assert f"Digest: {digests['charts/freehold']}" in output
-    # The three CRDs of PostgreSQL were kept from an earlier step.
-    assert _crd_count(lifecycle) == CORE_CRD_COUNT + len(KINDS) + 3
+    # The four CRDs of PostgreSQL were kept from an earlier step.
+    assert _crd_count(lifecycle) == CORE_CRD_COUNT + len(KINDS) + 4
     lifecycle.assert_unchanged()
     assert {each["spec"]["containers"][0]["image"] for each in lifecycle.wait_for_rollout()} == {
         f"{repository}/webhook@{digests['webhook']}",

@@ -136,3 +136,11 @@ def test_plan_that_renames_a_role_denies_its_grant_on_a_table_whose_swap_is_not_
     crash = ("idle", 444, (4, "crash, late delivery", "grants on future tables"))
     swap = Step("others", {"changes": [("table", "clones and swaps")], "then": crash})
     play([first, swap, Step("rename_and_remove", {"renamed": [3], "removed": 45, "then": SETTLE})])
+
+
+def test_plan_passes_a_deletion_that_waits_for_a_rule_which_another_resource_holds() -> None:
+    rule = ("neighbor's table", ("INSERT",))
+    first = Step("begin", {**begin().arguments, "by_name": False, "first": [rule], "planned": True})
+    second = {"change": "grants on its table", "file": "grant3", "declared": rule, "between": SETTLE, "then": SETTLE}
+    move = Step("move_privilege", {"files": ["grant2", "grant1", "grant3"], "then": SETTLE})
+    play([first, Step("declare_existing", second), move, Step("revert", {"order": "apply first", "then": SETTLE})])

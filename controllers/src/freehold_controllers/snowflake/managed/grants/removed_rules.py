@@ -107,7 +107,7 @@ class RuleRemoval:
         if blocked := reports.check_removed(self.decision):
             for awaited in self.decision.awaited:
                 self.rule_set.deps.tracker.track(rule.holder, awaited.holder)
-            return self._with_end_of_wait(blocked)
+            return self._with_end_of_wait(blocked, "they are revoked") if self.decision.awaited else blocked
         return await self._check_visible()
 
     async def _check_owners_copied(self) -> Blocked | None:
@@ -132,7 +132,8 @@ class RuleRemoval:
             if may_be_awaited(await cluster.with_holder(other), removed=rule):
                 self.rule_set.deps.tracker.track(rule.holder, other.holder)
                 message = f"The grants of {rule} are gone. Its claim stays until {other.holder} has been reconciled."
-                return Blocked.waiting(Reason.DEPENDENCY_NOT_READY, message, retry=Retry.BACKOFF)
+                blocked = Blocked.waiting(Reason.DEPENDENCY_NOT_READY, message, retry=Retry.BACKOFF)
+                return self._with_end_of_wait(blocked, "it is released")
         return None
 
     def _find_lost_names(self) -> Iterator[TypedName]:
@@ -149,16 +150,17 @@ class RuleRemoval:
             return None
         return sending.explain_not_revoked(self.rule_set.work, still_listed, self.account, self.rule_set.client.role)
 
-    def _with_end_of_wait(self, blocked: Blocked) -> Blocked:
-        """Add the deadline if a deleted resource waits for another rule to take over its grants.
+    def _with_end_of_wait(self, blocked: Blocked, result: str) -> Blocked:
+        """Add the deadline if a deleted resource waits for another rule. `result` says what happens then.
 
-        That rule may never be applied, and must not keep the access in place. After an edit, the wait has no limit.
+        That rule may never be applied, and must not keep the access or the resource in place. A plan skips a wait with
+        a deadline, and does not take it for a failure. After an edit, the wait has no limit.
         """
         deleted = self.rule_set.managed.resource.deleted
-        if not deleted or not self.decision.awaited:
+        if not deleted:
             return blocked
         end = deleted + MAX_WAIT
-        message = f"{blocked.message} The wait ends at {format_time(end)}, and they are revoked then."
+        message = f"{blocked.message} The wait ends at {format_time(end)}, and {result} then."
         return replace(blocked, message=message, retry_after=min(end - self.rule_set.deps.now, _WAIT_RETRY_INTERVAL))
 
     async def _check_visible(self) -> Blocked | None:

@@ -31,8 +31,7 @@ RUN sed -n '/^uv==/,/[^\\]$/p' requirements.lock > uv.lock \
     && /opt/uv/bin/uv venv /opt/freehold
 ENV PATH=/opt/uv/bin:$PATH
 # Compile in a single process and without timestamps, so that the bytecode is reproducible.
-# Without the columns of each instruction it is smaller, and a traceback still shows the lines.
-ENV COMPILE="/opt/freehold/bin/python -X no_debug_ranges -m compileall -q --invalidation-mode unchecked-hash"
+ENV COMPILE="/opt/freehold/bin/python -m compileall -q --invalidation-mode unchecked-hash"
 COPY shared/requirements.in shared/
 
 # Dependencies (/opt/freehold) and Freehold (/ours) are separate layers, so most upgrades pull only the small one.

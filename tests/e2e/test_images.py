@@ -55,7 +55,7 @@ def test_image_runs_as_user_without_write_access(built: BuiltImage) -> None:
 
 def test_layers_are_within_size_limits(built: BuiltImage) -> None:
     assert sum(each.size for each in built.dependencies) < MAX_DEPENDENCY_MB[built.target] * 1e6
-    assert sum(each.size for each in built.application) < 15e6
+    assert sum(each.size for each in built.application) < 16e6
     assert not [each for each in built.dependencies.getnames() if re.search(r"site-packages/(freehold|uv|pip)\b", each)]
 
 

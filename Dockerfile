@@ -1,5 +1,5 @@
 # The production images: `webhook`, and `controllers`, which contains all controllers.
-# The target `emulator` is for trying Freehold without a Snowflake account (docs/start/emulator.md).
+# The target `emulator` is for trying Freehold without a Snowflake account (docs/start/demo.md).
 #
 #   docker build --target webhook --tag REGISTRY/freehold/webhook:VERSION .
 #   docker build --target controllers --tag REGISTRY/freehold/controllers:VERSION .

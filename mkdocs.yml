@@ -32,7 +32,6 @@ nav:
   - Start:
       - Overview: index.md
       - start/demo.md
-      - start/emulator.md
       - start/install.md
       - start/quickstart-snowflake.md
       - start/quickstart-postgresql.md

@@ -24,7 +24,7 @@ jobs:
       - run: make demo
       - run: make test
 
-  # Follows docs/start/emulator.md. The runner has docker, kind, kubectl and helm.
+  # Follows "On your own cluster" in docs/start/demo.md. The runner has docker, kind, kubectl and helm.
   kind:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -1,4 +1,4 @@
-"""The chart with `emulator.enabled`, as in docs/start/emulator.md, under the Pod Security Standard `restricted`."""
+"""The chart with `emulator.enabled`, as in docs/start/demo.md, under the Pod Security Standard `restricted`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-{{- /* The Snowflake emulator. Its pod creates the key, the certificate and the ProviderConfig: see docs/start/emulator.md. */}}
+{{- /* The Snowflake emulator. Its pod creates the key, the certificate and the ProviderConfig: see docs/start/demo.md. */}}
 {{- if .Values.emulator.enabled }}
 {{- $fullname := include "freehold.fullname" . }}
 {{- $name := printf "%s-emulator" $fullname }}

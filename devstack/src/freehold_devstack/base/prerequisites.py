@@ -129,7 +129,7 @@ def ensure_emulation(architecture: str) -> None:
 def _check_permissions() -> None:
     alternatives = (
         "or run `make demo` and `make test`, which need no root; or install the chart on a cluster of your own, "
-        "selected by KUBECONFIG (docs/start/emulator.md)"
+        "selected by KUBECONFIG (docs/start/demo.md#on-your-own-cluster)"
     )
     if sys.platform != "linux" or os.geteuid() != 0:
         raise MissingPrerequisiteError(

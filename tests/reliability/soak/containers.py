@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import pairwise
@@ -13,7 +13,10 @@ from statistics import median
 from typing import Any
 
 from freehold.kube.objects import Object
+from freehold.kube.sharding import SHARD_COUNT
 from freehold_devstack.base.processes import ProcessId
+from tests.harness.lease_history import latest_assignment
+from tests.harness.shard_ownership import LeaseVersion
 
 _WARM_UP_SECONDS = 60.0
 """Time after readiness by which a process has allocated its baseline memory."""
@@ -25,6 +28,9 @@ _FINAL_SAMPLES = 5
 """The final memory use is the median of this many samples."""
 
 _MAX_GROWTH = 0.1
+
+_TAKEOVER_SHARDS = SHARD_COUNT * 3 // 4
+"""A replica with more shards has taken over the work of all others."""
 
 _UNHANDLED = (
     "Traceback (most recent call last)",
@@ -55,6 +61,7 @@ class ContainerRecord:
         terminated: Its `terminated` container state.
         pod_deleting: True if its pod was terminating when it exited.
         samples: Pairs of monotonic time and MiB, taken after the warm-up.
+        samples_before_takeover: The number of samples before it first did the work of all replicas, if it has.
     """
 
     pod: Object
@@ -64,6 +71,7 @@ class ContainerRecord:
     terminated: Mapping[str, Any] | None = None
     pod_deleting: bool = False
     samples: list[tuple[float, float]] = field(default_factory=list)
+    samples_before_takeover: int | None = None
 
     @property
     def component(self) -> str:
@@ -82,12 +90,17 @@ class ContainerRecord:
     def growth(self) -> float | None:
         """Relative memory growth over the peak of the first half, or None if the sampling period is too short.
 
-        The first half is the baseline because the process may take over other replicas' work for the first time then.
+        A replica needs about a sixth more from the first time that it owns all shards, and no more at later times. If
+        that is in the second half, the periods before and after it are therefore judged separately.
         """
-        if self.sampled_seconds < _MIN_SAMPLING_SECONDS:
-            return None
-        usage = [mebibytes for _, mebibytes in self.samples]
-        return median(usage[-_FINAL_SAMPLES:]) / max(usage[: len(usage) // 2]) - 1
+        split = self.samples_before_takeover or 0
+        periods = (self.samples[:split], self.samples[split:]) if split >= len(self.samples) // 2 else (self.samples,)
+        return max((each for each in map(_growth, periods) if each is not None), default=None)
+
+    def record_shards(self, count: int) -> None:
+        """Record how many shards the process owns at the time of its next sample."""
+        if count > _TAKEOVER_SHARDS and self.samples_before_takeover is None:
+            self.samples_before_takeover = len(self.samples)
 
     def kill(self) -> None:
         """Send SIGKILL. The kubelet restarts the container."""
@@ -107,6 +120,13 @@ class ContainerRecord:
         if code not in expected_codes or reason == "OOMKilled":
             circumstance = "on request" if self.pod_deleting else "unexpectedly, or after a failed liveness probe"
             yield f"{self.pod.name} exited with {code} ({reason}) {circumstance} at {self.terminated.get('finishedAt')}"
+
+
+def _growth(samples: Sequence[tuple[float, float]]) -> float | None:
+    if not samples or samples[-1][0] - samples[0][0] < _MIN_SAMPLING_SECONDS:
+        return None
+    usage = [mebibytes for _, mebibytes in samples]
+    return median(usage[-_FINAL_SAMPLES:]) / max(usage[: len(usage) // 2]) - 1
 
 
 class ContainerMonitor:
@@ -145,11 +165,13 @@ class ContainerMonitor:
         ready = (each for each in self.containers.values() if each.ready is not None and not each.pod.deleting)
         return [each for each in ready if each.component == component and each.process and each.process.alive]
 
-    async def sample_memory(self) -> None:
+    async def sample_memory(self, leases: Sequence[LeaseVersion]) -> None:
         """Sample the memory use of all containers that have warmed up."""
         now = time.monotonic()
         for record in self.containers.values():
             if record.process and record.process.alive and now - (record.ready or now) >= _WARM_UP_SECONDS:
+                owners = latest_assignment(leases, f"freehold-{record.component}").owners.values()
+                record.record_shards(sum(each.replica.startswith(record.pod.name) for each in owners))
                 record.samples += [(now, each) for each in _resident_mib(record.process)]
 
     def problems(self) -> Iterator[str]:

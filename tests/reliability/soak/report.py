@@ -123,6 +123,7 @@ class SoakReport:
                 {
                     "process": each.component,
                     "minutes": round(each.sampled_seconds / 60),
+                    "tookOver": each.samples_before_takeover is not None,
                     "mib": round(each.samples[-1][1]),
                     "growth": round(each.growth, 3),
                 }

@@ -15,8 +15,6 @@ from typing import Any
 from freehold.kube.objects import Object
 from freehold.kube.sharding import SHARD_COUNT
 from freehold_devstack.base.processes import ProcessId
-from tests.harness.lease_history import latest_assignment
-from tests.harness.shard_ownership import LeaseVersion
 
 _WARM_UP_SECONDS = 60.0
 """Time after readiness by which a process has allocated its baseline memory."""
@@ -29,8 +27,11 @@ _FINAL_SAMPLES = 5
 
 _MAX_GROWTH = 0.1
 
-_TAKEOVER_SHARDS = SHARD_COUNT * 3 // 4
-"""A replica with more shards has taken over the work of all others."""
+_BURSTS = {
+    "all shards": f"this replica owns {SHARD_COUNT} of",
+    "lapsed Lease": "pausing until this replica owns shards again",
+}
+"""Log fragments of the events after which a replica checks many resources at once, by name."""
 
 _UNHANDLED = (
     "Traceback (most recent call last)",
@@ -55,23 +56,25 @@ class ContainerRecord:
 
     Attributes:
         pod: The latest version of its pod.
+        restarts: The number of earlier containers in its pod.
         process: The host process, or None if it was never found running.
         ready: Monotonic time at which it first became ready.
         killed: True if the test killed it.
         terminated: Its `terminated` container state.
         pod_deleting: True if its pod was terminating when it exited.
         samples: Pairs of monotonic time and MiB, taken after the warm-up.
-        samples_before_takeover: The number of samples before it first did the work of all replicas, if it has.
+        first_bursts: For each type of burst that it has had, the number of samples before the first.
     """
 
     pod: Object
+    restarts: int = 0
     process: ProcessId | None = None
     ready: float | None = None
     killed: bool = False
     terminated: Mapping[str, Any] | None = None
     pod_deleting: bool = False
     samples: list[tuple[float, float]] = field(default_factory=list)
-    samples_before_takeover: int | None = None
+    first_bursts: dict[str, int] = field(default_factory=dict)
 
     @property
     def component(self) -> str:
@@ -90,17 +93,18 @@ class ContainerRecord:
     def growth(self) -> float | None:
         """Relative memory growth over the peak of the first half, or None if the sampling period is too short.
 
-        A replica needs about a sixth more from the first time that it owns all shards, and no more at later times. If
-        that is in the second half, the periods before and after it are therefore judged separately.
+        A burst raises the memory by up to a quarter, and later ones raise it no further. A replica that first owns all
+        shards in its second half would seem to leak, so the periods before and after that are judged separately.
         """
-        split = self.samples_before_takeover or 0
-        periods = (self.samples[:split], self.samples[split:]) if split >= len(self.samples) // 2 else (self.samples,)
+        late = sorted(each for each in self.first_bursts.values() if each >= len(self.samples) // 2)
+        periods = (self.samples[start:end] for start, end in pairwise([0, *late, len(self.samples)]))
         return max((each for each in map(_growth, periods) if each is not None), default=None)
 
-    def record_shards(self, count: int) -> None:
-        """Record how many shards the process owns at the time of its next sample."""
-        if count > _TAKEOVER_SHARDS and self.samples_before_takeover is None:
-            self.samples_before_takeover = len(self.samples)
+    def record_bursts(self, log: str) -> None:
+        """Record the new types of bursts in its log, before the next sample is taken."""
+        for name, fragment in _BURSTS.items():
+            if fragment in log:
+                self.first_bursts.setdefault(name, len(self.samples))
 
     def kill(self) -> None:
         """Send SIGKILL. The kubelet restarts the container."""
@@ -149,7 +153,7 @@ class ContainerMonitor:
         assert pod
         for status in pod.status.get("containerStatuses", ()):
             if "running" in status["state"]:
-                record = self.containers.setdefault(status["containerID"], ContainerRecord(pod))
+                record = self.containers.setdefault(status["containerID"], ContainerRecord(pod, status["restartCount"]))
                 record.pod, record.process = pod, record.process or process_of(status["containerID"])
                 if status["ready"] and record.ready is None:
                     record.ready = time.monotonic()
@@ -165,13 +169,13 @@ class ContainerMonitor:
         ready = (each for each in self.containers.values() if each.ready is not None and not each.pod.deleting)
         return [each for each in ready if each.component == component and each.process and each.process.alive]
 
-    async def sample_memory(self, leases: Sequence[LeaseVersion]) -> None:
+    async def sample_memory(self) -> None:
         """Sample the memory use of all containers that have warmed up."""
         now = time.monotonic()
         for record in self.containers.values():
             if record.process and record.process.alive and now - (record.ready or now) >= _WARM_UP_SECONDS:
-                owners = latest_assignment(leases, f"freehold-{record.component}").owners.values()
-                record.record_shards(sum(each.replica.startswith(record.pod.name) for each in owners))
+                for log in self._logs.glob(f"{record.pod.name}.{record.restarts}.*.log"):
+                    record.record_bursts(log.read_text(errors="replace"))
                 record.samples += [(now, each) for each in _resident_mib(record.process)]
 
     def problems(self) -> Iterator[str]:

@@ -123,9 +123,9 @@ class SoakReport:
                 {
                     "process": each.component,
                     "minutes": round(each.sampled_seconds / 60),
-                    "tookOver": each.samples_before_takeover is not None,
                     "mib": round(each.samples[-1][1]),
                     "growth": round(each.growth, 3),
+                    "bursts": sorted(each.first_bursts),
                 }
                 for each in self.containers
                 if each.growth is not None

@@ -116,7 +116,7 @@ class SoakRunner:
             for rate, act in (
                 (_ACTIONS_PER_SECOND, self._perform_action),
                 (_FAULTS_PER_SECOND, self._faults.inject),
-                (_SAMPLES_PER_SECOND, self._sample_memory),
+                (_SAMPLES_PER_SECOND, self._installation.processes.sample_memory),
             ):
                 group.create_task(self._repeat_while(disrupting, rate, act))
         await self._faults.clear()
@@ -132,9 +132,6 @@ class SoakRunner:
     async def _perform_action(self) -> None:
         await self._actions.perform_one()
         self._report.show_progress(", ".join(f"{each.total()} {name}" for name, each in self._report.counts.items()))
-
-    async def _sample_memory(self) -> None:
-        await self._installation.processes.sample_memory(self._installation.leases)
 
     async def _check_invariants(self) -> list[str]:
         sent = self._report.journal = await self._installation.journal_entries()

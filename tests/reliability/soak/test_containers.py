@@ -5,33 +5,39 @@ import pytest
 from freehold.kube.objects import Object
 from tests.reliability.soak.containers import ContainerRecord
 
+HALF = "this replica owns 32 of 64 shards of freehold-account"
+ALL = "this replica owns 64 of 64 shards of freehold-account"
+LAPSE = "the Lease could not be renewed in time; pausing until this replica owns shards again"
 
-def record_minutes(minutes: list[tuple[int, int]]) -> ContainerRecord:
-    """Return the record of a process that had these shards and MiB in successive minutes."""
-    record = ContainerRecord(Object({"metadata": {"name": "account"}}))
-    for minute, (shards, mebibytes) in enumerate(minutes):
-        for second in range(0, 60, 5):
-            record.record_shards(shards)
-            record.samples.append((60 * minute + second, mebibytes))
+
+def record_life(*stages: tuple[str, int, int]) -> ContainerRecord:
+    """Return the record of a process. In each stage it logs a line, and then has so many MiB for so many minutes."""
+    record, log = ContainerRecord(Object({"metadata": {"name": "account"}})), ""
+    for line, mebibytes, minutes in stages:
+        log += line
+        for _ in range(12 * minutes):
+            record.record_bursts(log)
+            record.samples.append((5 * len(record.samples), mebibytes))
     return record
 
 
-def test_first_takeover_in_the_second_half_is_no_growth() -> None:
-    assert record_minutes([(21, 150)] * 9 + [(64, 180)] + [(21, 180)] * 4).growth == 0
+@pytest.mark.parametrize("burst", [ALL, LAPSE])
+def test_first_burst_in_the_second_half_is_no_growth(burst: str) -> None:
+    assert record_life(("", 150, 9), (burst, 180, 5)).growth == 0
 
 
 @pytest.mark.parametrize(
-    "minutes",
+    "stages",
     [
-        pytest.param([(21, 150)] * 9 + [(32, 180)] * 5, id="without a takeover"),
-        pytest.param([(21, 150)] * 6 + [(21, 180)] * 3 + [(64, 180)] * 5, id="before the first takeover"),
-        pytest.param([(21, 120)] * 9 + [(64, 150)] * 4 + [(21, 180)] * 2, id="after the first takeover"),
-        pytest.param([(21, 120), (64, 150)] + [(21, 150)] * 7 + [(64, 180)], id="at the second takeover"),
+        pytest.param([("", 150, 9), (HALF, 180, 5)], id="without a burst"),
+        pytest.param([("", 150, 6), ("", 180, 3), (ALL, 180, 5)], id="before the first burst"),
+        pytest.param([("", 120, 9), (ALL, 150, 4), ("", 180, 2)], id="after the first burst"),
+        pytest.param([("", 120, 1), (LAPSE, 150, 8), (LAPSE, 180, 1)], id="at the second burst"),
     ],
 )
-def test_other_growth_is_a_problem(minutes: list[tuple[int, int]]) -> None:
-    assert list(record_minutes(minutes).problems()) == ["account grew by 20% to 180 MiB"]
+def test_other_growth_is_a_problem(stages: list[tuple[str, int, int]]) -> None:
+    assert list(record_life(*stages).problems()) == ["account grew by 20% to 180 MiB"]
 
 
 def test_growth_is_unknown_while_both_periods_are_short() -> None:
-    assert record_minutes([(21, 150)] * 4 + [(64, 180)] * 3).growth is None
+    assert record_life(("", 150, 4), (ALL, 180, 3)).growth is None

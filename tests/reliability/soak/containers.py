@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import pairwise
@@ -13,7 +13,6 @@ from statistics import median
 from typing import Any
 
 from freehold.kube.objects import Object
-from freehold.kube.sharding import SHARD_COUNT
 from freehold_devstack.base.processes import ProcessId
 
 _WARM_UP_SECONDS = 60.0
@@ -26,12 +25,6 @@ _FINAL_SAMPLES = 5
 """The final memory use is the median of this many samples."""
 
 _MAX_GROWTH = 0.1
-
-_BURSTS = {
-    "all shards": f"this replica owns {SHARD_COUNT} of",
-    "lapsed Lease": "pausing until this replica owns shards again",
-}
-"""Log fragments of the events after which a replica checks many resources at once, by name."""
 
 _UNHANDLED = (
     "Traceback (most recent call last)",
@@ -56,25 +49,23 @@ class ContainerRecord:
 
     Attributes:
         pod: The latest version of its pod.
-        restarts: The number of earlier containers in its pod.
         process: The host process, or None if it was never found running.
         ready: Monotonic time at which it first became ready.
         killed: True if the test killed it.
         terminated: Its `terminated` container state.
         pod_deleting: True if its pod was terminating when it exited.
+        has_run_alone: True from the time at which the test makes it the only replica of its controller.
         samples: Pairs of monotonic time and MiB, taken after the warm-up.
-        first_bursts: For each type of burst that it has had, the number of samples before the first.
     """
 
     pod: Object
-    restarts: int = 0
     process: ProcessId | None = None
     ready: float | None = None
     killed: bool = False
     terminated: Mapping[str, Any] | None = None
     pod_deleting: bool = False
+    has_run_alone: bool = False
     samples: list[tuple[float, float]] = field(default_factory=list)
-    first_bursts: dict[str, int] = field(default_factory=dict)
 
     @property
     def component(self) -> str:
@@ -93,18 +84,20 @@ class ContainerRecord:
     def growth(self) -> float | None:
         """Relative memory growth over the peak of the first half, or None if the sampling period is too short.
 
-        A burst raises the memory by up to a quarter, and later ones raise it no further. A replica that first owns all
-        shards in its second half would seem to leak, so the periods before and after that are judged separately.
+        The first half is the baseline because a controller takes over the work of all other replicas then.
         """
-        late = sorted(each for each in self.first_bursts.values() if each >= len(self.samples) // 2)
-        periods = (self.samples[start:end] for start, end in pairwise([0, *late, len(self.samples)]))
-        return max((each for each in map(_growth, periods) if each is not None), default=None)
+        if self.sampled_seconds < _MIN_SAMPLING_SECONDS:
+            return None
+        usage = [mebibytes for _, mebibytes in self.samples]
+        return median(usage[-_FINAL_SAMPLES:]) / max(usage[: len(usage) // 2]) - 1
 
-    def record_bursts(self, log: str) -> None:
-        """Record the new types of bursts in its log, before the next sample is taken."""
-        for name, fragment in _BURSTS.items():
-            if fragment in log:
-                self.first_bursts.setdefault(name, len(self.samples))
+    def is_warm(self, now: float) -> bool:
+        """Return True if the process should need no more memory than it has or is taking now.
+
+        A controller caches listings for each shard that it has owned. An account controller with a third of the shards
+        grows by a tenth when it first gets others, and no further when those return. So it must have had all of them.
+        """
+        return now - (self.ready or now) >= _WARM_UP_SECONDS and (self.has_run_alone or self.component == "webhook")
 
     def kill(self) -> None:
         """Send SIGKILL. The kubelet restarts the container."""
@@ -124,13 +117,6 @@ class ContainerRecord:
         if code not in expected_codes or reason == "OOMKilled":
             circumstance = "on request" if self.pod_deleting else "unexpectedly, or after a failed liveness probe"
             yield f"{self.pod.name} exited with {code} ({reason}) {circumstance} at {self.terminated.get('finishedAt')}"
-
-
-def _growth(samples: Sequence[tuple[float, float]]) -> float | None:
-    if not samples or samples[-1][0] - samples[0][0] < _MIN_SAMPLING_SECONDS:
-        return None
-    usage = [mebibytes for _, mebibytes in samples]
-    return median(usage[-_FINAL_SAMPLES:]) / max(usage[: len(usage) // 2]) - 1
 
 
 class ContainerMonitor:
@@ -153,7 +139,7 @@ class ContainerMonitor:
         assert pod
         for status in pod.status.get("containerStatuses", ()):
             if "running" in status["state"]:
-                record = self.containers.setdefault(status["containerID"], ContainerRecord(pod, status["restartCount"]))
+                record = self.containers.setdefault(status["containerID"], ContainerRecord(pod))
                 record.pod, record.process = pod, record.process or process_of(status["containerID"])
                 if status["ready"] and record.ready is None:
                     record.ready = time.monotonic()
@@ -173,9 +159,7 @@ class ContainerMonitor:
         """Sample the memory use of all containers that have warmed up."""
         now = time.monotonic()
         for record in self.containers.values():
-            if record.process and record.process.alive and now - (record.ready or now) >= _WARM_UP_SECONDS:
-                for log in self._logs.glob(f"{record.pod.name}.{record.restarts}.*.log"):
-                    record.record_bursts(log.read_text(errors="replace"))
+            if record.process and record.process.alive and record.is_warm(now):
                 record.samples += [(now, each) for each in _resident_mib(record.process)]
 
     def problems(self) -> Iterator[str]:

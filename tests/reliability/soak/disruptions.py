@@ -1,7 +1,8 @@
 """Sequential disruptions of the installation: kills, network partitions, rolling updates, renewals and outages.
 
 Measuring memory growth requires long-running processes. Therefore the first node is never partitioned, one process of
-each component is never killed, and rolling updates stop soon after all resources are ready.
+each component is never killed, and rolling updates stop soon after all resources are ready. That process of a
+controller first runs alone, so that its caches are full.
 """
 
 from __future__ import annotations
@@ -31,6 +32,9 @@ _PAUSE_FRACTION = 1 / 60
 
 _PARTITION_SECONDS = (5.0, 45.0)
 """Range of partition durations, from less than a Lease duration to more than the pod eviction timeout."""
+
+_ALONE_SECONDS = 60.0
+"""Time for which one replica has all shards. It checks their resources meanwhile."""
 
 _CERTIFICATES = ResourceType("cert-manager.io", "v1", "certificates", "Certificate")
 
@@ -73,8 +77,10 @@ class Disruptions:
         while not declared():
             await self._round(self._always | self._rolling, until=declared)
         await self._round(self._rolling)
+        await self._scale_down_and_up()
         await self._round(self._always)
         while not over():
+            await self._scale_down_and_up()
             await self._round(self._always, until=over)
 
     async def _round(self, due: Mapping[str, Disruption], until: Callable[[], bool] = lambda: False) -> None:
@@ -86,10 +92,35 @@ class Disruptions:
             await due[name]()
             self.counts[name] += 1
 
+    def _serving(self, component: str) -> list[ContainerRecord]:
+        """Return the serving containers of a component. The first is the one to spare."""
+        serving = self._installation.processes.serving(component)
+        return sorted(serving, key=lambda each: (not each.has_run_alone, each.pod.spec["nodeName"], each.ready))
+
+    async def _scale_down_and_up(self) -> None:
+        """Let one replica of each controller run alone, unless one that has done so is still there."""
+        async with asyncio.TaskGroup() as group:
+            for domain in DOMAINS:
+                if not any(each.has_run_alone for each in self._serving(domain)):
+                    group.create_task(self._run_alone(domain))
+
+    async def _run_alone(self, domain: str) -> None:
+        kubectl, name = self._installation.kubectl, f"scaling of {domain}"
+        self._log(name)
+        await self._rollout("status", domain, TIMEOUT_FLAG)
+        spared = self._serving(domain)[0]
+        # A ReplicaSet deletes the pods with the lowest cost first.
+        await kubectl("annotate", "--overwrite", "pod", spared.pod.name, "controller.kubernetes.io/pod-deletion-cost=1")
+        spared.has_run_alone = True
+        await kubectl("scale", f"deployment/freehold-{domain}", "--replicas=1")
+        await asyncio.sleep(_ALONE_SECONDS)
+        await kubectl("scale", f"deployment/freehold-{domain}", f"--replicas={self._installation.size.replicas}")
+        await self._rollout("status", domain, TIMEOUT_FLAG)
+        self.counts[name] += 1
+
     async def _kill(self, component: str) -> None:
         def killable() -> list[ContainerRecord]:
-            serving = self._installation.processes.serving(component)
-            return sorted(serving, key=lambda container: (container.pod.spec["nodeName"], container.ready))[1:]
+            return self._serving(component)[1:]
 
         async def has_killable() -> bool:
             return bool(killable())
@@ -105,13 +136,13 @@ class Disruptions:
         await self._installation.kubectl("wait", f"node/node{index}", "--for=condition=Ready", TIMEOUT_FLAG)
 
     async def _ensure_pods_on(self, node: str) -> None:
-        """For each domain without a pod on the node, delete its newest pod so that the scheduler spreads them again.
+        """For each domain without a pod on the node, delete one of its pods so that the scheduler spreads them again.
 
         Evicted pods do not move back, and partitioning an empty node tests nothing.
         """
         for domain in DOMAINS:
-            serving = self._installation.processes.serving(domain)
-            if serving and all(each.pod.spec["nodeName"] != node for each in serving):
+            serving = self._serving(domain)
+            if serving[1:] and all(each.pod.spec["nodeName"] != node for each in serving):
                 await self._installation.kubectl(
                     "delete", "pod", serving[-1].pod.name, "--ignore-not-found", TIMEOUT_FLAG
                 )

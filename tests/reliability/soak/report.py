@@ -96,6 +96,8 @@ class SoakReport:
         (folder / "violations.txt").write_text("\n".join(self.violations))
         (folder / "soak.log").write_text("\n".join(self._lines))
         (folder / "journal.jsonl").write_bytes(b"\n".join(orjson.dumps(entry_to_dict(each)) for each in self.journal))
+        memory = [{"pod": each.pod.name, "samples": each.samples} for each in self.containers if each.samples]
+        (folder / "memory.json").write_bytes(orjson.dumps(memory))
         for name, arguments in _DIAGNOSTIC_COMMANDS.items():
             result = cluster.kubectl(*arguments, check=False)
             (folder / name).write_text(result.stdout or result.stderr)
@@ -125,7 +127,6 @@ class SoakReport:
                     "minutes": round(each.sampled_seconds / 60),
                     "mib": round(each.samples[-1][1]),
                     "growth": round(each.growth, 3),
-                    "bursts": sorted(each.first_bursts),
                 }
                 for each in self.containers
                 if each.growth is not None

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
+
+import psycopg
 import pytest
 
 from freehold.telemetry.metrics import REGISTRY
@@ -90,6 +93,42 @@ async def test_membership_of_a_second_grantor_is_revoked(neighbor: Tenant, decla
     await app.world.run(RETRY_SECONDS)
     assert neighbor.primary.run(f"SELECT pg_has_role('{name}_etl', '{name}_rw', 'MEMBER')") == [(declared,)]
     assert (app.ready, notice_reasons(app)) == (True, [])
+
+
+@pytest.mark.parametrize(
+    ("grant", "parent"),
+    [
+        ("GRANT pg_read_all_data TO {0}_etl", "pg_read_all_data"),
+        ("GRANT pg_read_all_data TO {0}_rw", "pg_read_all_data"),
+        ("CREATE ROLE {0}_y; CREATE ROLE {0}_x ADMIN {0}_y; GRANT {0}_x TO {0}_etl GRANTED BY {0}_y", "{0}_x"),
+    ],
+    ids=["predefined role", "through a declared membership", "group of another grantor"],
+)
+async def test_session_does_not_keep_an_undeclared_membership(neighbor: Tenant, grant: str, parent: str) -> None:
+    name = neighbor.name
+    await neighbor.provision(roles=[{"name": f"{name}_etl", "inRoles": [f"{name}_rw"]}])
+    neighbor.primary.run(grant.format(name))
+    with neighbor.primary.connect(f"{name}_etl", name) as session, neighbor.log_in("admin") as other:
+        session.execute(f"SET ROLE {parent.format(name)}".encode())
+        await neighbor.resync()
+        assert (is_terminated(session), is_terminated(other)) == (True, False)
+    assert neighbor.primary.run(f"SELECT pg_has_role('{name}_etl', '{parent.format(name)}', 'MEMBER')") == [(False,)]
+
+
+@pytest.mark.parametrize("is_managed", [True, False])
+async def test_login_that_grants_itself_ends_no_session_of_another_database(
+    tenant: Tenant, neighbor: Tenant, major: int, is_managed: bool
+) -> None:
+    """Since PostgreSQL 15, the server refuses such a grant."""
+    await neighbor.provision()
+    primary, login = tenant.primary, f"{tenant.name}_{'rw' if is_managed else 'x'}"
+    primary.run(f"CREATE ROLE {tenant.name}_x LOGIN", f"GRANT CONNECT ON DATABASE {tenant.name} TO {tenant.name}_x")
+    with neighbor.log_in() as session:
+        with nullcontext() if major < 15 else pytest.raises(psycopg.errors.InsufficientPrivilege):
+            primary.run(f"GRANT {login} TO {neighbor.name}_rw", role=login, database=tenant.name)
+        await neighbor.resync()
+        assert not is_terminated(session)
+    assert primary.run(f"SELECT pg_has_role('{neighbor.name}_rw', '{login}', 'MEMBER')") == [(False,)]
 
 
 @pytest.mark.parametrize(

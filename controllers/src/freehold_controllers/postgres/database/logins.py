@@ -16,17 +16,30 @@ from freehold.postgres.api.database import ROLE_CLASS
 from freehold.postgres.api.roles import RoleAttributes
 from freehold.postgres.cnpg.reserved_roles import reservation_denial
 from freehold.postgres.cnpg.roles import WAITING_FOR_CNPG, role_readiness
-from freehold.postgres.sql.catalog import CatalogObjects, OwnershipState
-from freehold.postgres.sql.statements import remove_password_statement, revoke_memberships_statement
+from freehold.postgres.sql.catalog import SERVER, CatalogObjects, OwnershipState
+from freehold.postgres.sql.statements import (
+    remove_password_statement,
+    revoke_memberships_statement,
+    terminate_sessions_statement,
+)
 from freehold_controllers.common.errors import ReconcileError
+from freehold_controllers.postgres.database.cluster_context import ReachableServer
 from freehold_controllers.postgres.database.dependent import Dependent
-from freehold_controllers.postgres.database.sessions import disable_active_roles, disable_roles
+from freehold_controllers.postgres.database.sessions import (
+    disable_active_roles,
+    disable_roles,
+    end_sessions,
+    record_for_standbys,
+    with_members,
+)
 
 UNOWNED_REASONS = {
     OwnershipState.FOREIGN: ("ResourceAlreadyExists", "already exists and is not managed by this resource"),
     OwnershipState.REPLACED: ("Replaced", "was dropped and recreated outside Freehold"),
 }
 """The reason and the problem for each state of an object that exists and is not ours."""
+
+_NO_SELF_GRANT_VERSION = 15
 
 _CHECK_INTERVAL_SECONDS = 10
 """Minimum time between two requests for CloudNativePG to check its roles."""
@@ -62,7 +75,36 @@ async def enforce_role_list(resource: Dependent[Any]) -> None:
             await server.primary.execute([remove_password_statement(role)], tag)
         kept = server.cnpg.listed_attributes(role).in_roles
         if len(observed.in_roles) > len(kept.intersection(observed.in_roles)) and not resource.paused:
-            await server.primary.execute([revoke_memberships_statement(role, kept)], tag)
+            await _revoke_memberships(resource, role, kept, with_members(server, {role}, owned))
+
+
+async def _revoke_memberships(resource: Dependent[Any], role: str, kept: frozenset[str], members: set[str]) -> None:
+    """Revoke the role's other memberships, and end the sessions of `members`, which keep them after SET ROLE.
+
+    The sessions also end before the REVOKE, because nothing would show them after a crash that follows it.
+    """
+    server = resource.cluster.server()
+    revoke = revoke_memberships_statement(role, kept)
+    revoked = set(server.observed[ROLE_CLASS, role].in_roles) - kept
+    if not any(_ends_all_sessions(server, parent) for parent in revoked):
+        await server.primary.execute([revoke], resource.write_tag)
+        return
+    await record_for_standbys(server, roles=members)
+    await server.primary.execute([terminate_sessions_statement(members), revoke], resource.write_tag)
+    await end_sessions(server, members, resource.write_tag)
+
+
+def _ends_all_sessions(server: ReachableServer, parent: str) -> bool:
+    """Return True if a role that loses an undeclared membership in `parent` is disconnected from all databases.
+
+    Before PostgreSQL 15, a login can make any role its member, and must not disconnect a neighbor that way. For the
+    role of a database, `track_members` ends the sessions in that database.
+    """
+    owner = server.status.current.role_owners.get(parent)
+    if owner and not owner.kind:
+        return False
+    can_grant_itself = server.observed[SERVER].major_version < _NO_SELF_GRANT_VERSION
+    return not (can_grant_itself and server.observed[ROLE_CLASS, parent].can_connect)
 
 
 async def require_ready(resource: Dependent[Any], secrets: Mapping[str, Object]) -> None:

@@ -5,7 +5,7 @@ CloudNativePG applies attributes and memberships from the Cluster's role list. P
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 from freehold.api.blocked import Retry
 from freehold.audit.write_tag import WriteCause
@@ -22,7 +22,7 @@ from freehold.postgres.sql.privileges import reassign_statement
 from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.cluster_context import ReachableServer
 from freehold_controllers.postgres.database.context import DatabaseContext, DatabaseResource
-from freehold_controllers.postgres.database.sessions import end_sessions
+from freehold_controllers.postgres.database.sessions import end_sessions, with_members
 from freehold_controllers.postgres.sql_client import SqlError
 
 
@@ -96,17 +96,12 @@ async def end_revoked_sessions(database: DatabaseContext) -> None:
     if revoking and not starting and not any(unfinished):
         # The changed spec may be that of the cluster.
         tag = database.write_tag.with_cause(WriteCause.SPEC_CHANGE)
-        await end_sessions(server, _with_members(revoking, observed), tag)
+        await end_sessions(server, with_members(server, revoking, observed), tag)
         revoking = set()
     database.update_status(revoking=sorted(revoking) or None)
     if revoking:
         message = f"CloudNativePG is revoking attributes or memberships of {', '.join(sorted(revoking))}"
         raise server.roles_error or ReconcileError.waiting(WAITING_FOR_CNPG, message, retry=Retry.BACKOFF)
-
-
-def _with_members(roles: set[str], observed: Mapping[str, RoleAttributes]) -> set[str]:
-    members = {role for role, each in observed.items() if each.in_roles & roles}
-    return roles if members <= roles else _with_members(roles | members, observed)
 
 
 async def reconcile_parameters(database: DatabaseContext, entry: DatabaseDefinition) -> None:

@@ -19,6 +19,12 @@ from freehold_controllers.common.errors import ReconcileError
 from freehold_controllers.postgres.database.cluster_context import ReachableServer
 
 
+def with_members(server: ReachableServer, roles: set[str], candidates: Collection[str]) -> set[str]:
+    """Return the roles, and those of the existing `candidates` that are their direct or indirect members."""
+    members = {role for role in candidates if not roles.isdisjoint(server.observed[ROLE_CLASS, role].in_roles)}
+    return roles if members <= roles else with_members(server, roles | members, candidates)
+
+
 async def end_sessions(server: ReachableServer, roles: Collection[str], tag: WriteTag) -> None:
     """Terminate the sessions of existing roles in all databases."""
     await record_for_standbys(server, roles=roles)

@@ -39,7 +39,8 @@ UNOWNED_REASONS = {
 }
 """The reason and the problem for each state of an object that exists and is not ours."""
 
-_NO_SELF_GRANT_VERSION = 15
+_LAST_VERSION_WITH_SELF_GRANTS = 14
+"""Up to this version of PostgreSQL, each login can grant its own role to any other."""
 
 _CHECK_INTERVAL_SECONDS = 10
 """Minimum time between two requests for CloudNativePG to check its roles."""
@@ -75,36 +76,34 @@ async def enforce_role_list(resource: Dependent[Any]) -> None:
             await server.primary.execute([remove_password_statement(role)], tag)
         kept = server.cnpg.listed_attributes(role).in_roles
         if len(observed.in_roles) > len(kept.intersection(observed.in_roles)) and not resource.paused:
-            await _revoke_memberships(resource, role, kept, with_members(server, {role}, owned))
+            await _revoke_memberships(resource, role, kept, owned)
 
 
-async def _revoke_memberships(resource: Dependent[Any], role: str, kept: frozenset[str], members: set[str]) -> None:
-    """Revoke the role's other memberships, and end the sessions of `members`, which keep them after SET ROLE.
+async def _revoke_memberships(resource: Dependent[Any], role: str, kept: frozenset[str], owned: list[str]) -> None:
+    """Revoke the role's other memberships. Disconnect it and its members, because a session keeps one after SET ROLE.
 
-    The sessions also end before the REVOKE, because nothing would show them after a crash that follows it.
+    `track_members` and `end_revoked_sessions` do that for a membership in one of the `owned` roles. The sessions also
+    end before the commit, because a crash after it would leave no record that they must.
     """
     server = resource.cluster.server()
+    tag = resource.write_tag
     revoke = revoke_memberships_statement(role, kept)
-    revoked = set(server.observed[ROLE_CLASS, role].in_roles) - kept
-    if not any(_ends_all_sessions(server, parent) for parent in revoked):
-        await server.primary.execute([revoke], resource.write_tag)
+    revoked = set(server.observed[ROLE_CLASS, role].in_roles).difference(kept, owned)
+    if all(_may_grant_itself(server, parent) for parent in revoked):
+        await server.primary.execute([revoke], tag)
         return
+    members = with_members(server, {role}, owned)
     await record_for_standbys(server, roles=members)
-    await server.primary.execute([terminate_sessions_statement(members), revoke], resource.write_tag)
-    await end_sessions(server, members, resource.write_tag)
+    await server.primary.execute([revoke, terminate_sessions_statement(members)], tag)
+    await end_sessions(server, members, tag)
 
 
-def _ends_all_sessions(server: ReachableServer, parent: str) -> bool:
-    """Return True if a role that loses an undeclared membership in `parent` is disconnected from all databases.
-
-    Before PostgreSQL 15, a login can make any role its member, and must not disconnect a neighbor that way. For the
-    role of a database, `track_members` ends the sessions in that database.
-    """
-    owner = server.status.current.role_owners.get(parent)
-    if owner and not owner.kind:
+def _may_grant_itself(server: ReachableServer, role: str) -> bool:
+    """Return True if a tenant could make a neighbor a member of the role, in order to have it disconnected."""
+    if server.observed[SERVER].major_version > _LAST_VERSION_WITH_SELF_GRANTS:
         return False
-    can_grant_itself = server.observed[SERVER].major_version < _NO_SELF_GRANT_VERSION
-    return not (can_grant_itself and server.observed[ROLE_CLASS, parent].can_connect)
+    observed = server.observed.get((ROLE_CLASS, role))
+    return observed is None or observed.can_connect or role in server.status.current.role_owners
 
 
 async def require_ready(resource: Dependent[Any], secrets: Mapping[str, Object]) -> None:

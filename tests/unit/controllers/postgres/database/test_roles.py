@@ -126,17 +126,15 @@ async def test_objects_of_a_removed_role_are_reassigned_only_after_its_members_a
     assert sent.index("usename IN (E'etl')") < sent.index('REASSIGN OWNED BY "kv_ro"')
 
 
-@pytest.mark.parametrize(("parent", "sessions"), [("shop_rw", {"kv_rw"}), ("pg_read_all_data", set())])
-async def test_membership_granted_with_sql_is_revoked_and_that_of_a_neighbor_ends_no_session(
-    app: Application, parent: str, sessions: set[str]
-) -> None:
+@pytest.mark.parametrize("parent", ["shop_rw", "pg_read_all_data"])
+async def test_membership_granted_with_sql_is_revoked_and_its_sessions_end(app: Application, parent: str) -> None:
     await apply(app)
     await Application(app.world, "neighbor").provision("shop")
     instance = app.world.instance()
     instance.roles["kv_rw"].attributes = RoleAttributes(in_roles=frozenset({parent}))
     instance.databases["kv"].sessions = {"kv_rw"}
     await app.world.run(RESYNC + SECONDS)
-    assert (instance.roles["kv_rw"].attributes, instance.databases["kv"].sessions) == (RoleAttributes(), sessions)
+    assert (instance.roles["kv_rw"].attributes, instance.databases["kv"].sessions) == (RoleAttributes(), set())
     assert app.ready
 
 

@@ -18,6 +18,7 @@ from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPendin
 from freehold.claims.model import Claim, Holder
 from freehold.claims.renames import format_previous_fields
 from freehold.claims.succession import BindDenial, Succession
+from freehold.postgres.api.common import DATABASES, POSTGRES_GROUP
 from freehold.snowflake.kinds.all_kinds import KINDS
 
 
@@ -40,6 +41,8 @@ def describe(outcome: TransferPending | ClaimConflict | HolderUnknown, requester
         case TransferPending(after=Succession.REMOVAL):
             moves = "It moves to this resource, without a REVOKE, once it is removed there."
             return f"{subject} is owned by {owner}. {moves}"
+        case TransferPending() if step := _role_drop_step(claim, requester):
+            return f"{subject} is owned by {owner}. This resource waits until you {step}. It then creates a new role."
         case TransferPending() if _is_object_of_other_kind(claim, requester):
             return (
                 f"{subject} is owned by {owner}. This resource waits until that one is deleted and its object is "
@@ -82,6 +85,8 @@ def conflict_message(claim: Claim, requester: Holder, detail: OwnerDetail) -> st
         annotation = f"{REPLACES_ANNOTATION}={holder.name}"
         return f"{message} To move it to this resource without detaching it, annotate this one with {annotation}."
     if named and holder.namespace == requester.namespace and _is_object_of_other_kind(claim, requester):
+        if step := _role_drop_step(claim, requester):
+            return f"{message} To drop the role and create it in this resource, first {step}."
         return (
             f"{message} To drop the object and create it as {with_article(requester.kind)}, annotate this resource "
             f"with {REPLACES_ANNOTATION}={holder.name}, and delete that one after applying it with deletionPolicy: "
@@ -102,8 +107,23 @@ def _is_object_of_other_kind(claim: Claim, requester: Holder) -> bool:
     return isinstance(claim.spec.identity.identity.name, Name) and not claim.spec.holder.has_kind_of(requester)
 
 
+def _role_drop_step(claim: Claim, requester: Holder) -> str | None:
+    """Return how to drop a PostgreSQL role that another kind owns, or None for any other claim.
+
+    The usual advice, to delete the owner, would drop the databases of a PostgresDatabase together with the role.
+    """
+    holder = claim.spec.holder
+    if holder.group != POSTGRES_GROUP or holder.has_kind_of(requester):
+        return None
+    if holder.kind == DATABASES.kind:
+        return f"remove the role from the spec of that {holder.kind}"
+    return f"delete that {holder.kind}"
+
+
 def _released_remedy(claim: Claim, requester: Holder, denial: BindDenial) -> str:
     release, kind = f"`freehold claims release {claim.name}`", claim.spec.holder.kind
+    if denial is BindDenial.KIND and (step := _role_drop_step(claim, requester)):
+        return f"Choose another name. To drop the role instead, apply the {kind} again, and once it is ready, {step}."
     return {
         BindDenial.KIND: (
             f"To keep the object, use kind {kind}. To drop it and create it as {with_article(requester.kind)}, apply "

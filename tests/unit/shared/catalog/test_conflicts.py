@@ -8,6 +8,9 @@ from freehold.base.identity import Identity, Name
 from freehold.catalog.conflicts import OwnerDetail, conflict_message, describe
 from freehold.claims.acquire import ClaimConflict, HolderUnknown, TransferPending
 from freehold.claims.model import Claim, Holder, new_claim
+from freehold.claims.succession import BindDenial
+from freehold.postgres.api.common import POSTGRES_GROUP
+from freehold.postgres.api.database import ROLE_CLASS
 from freehold.snowflake.sql.bindings import grant, object_part
 
 
@@ -52,6 +55,24 @@ def test_full_detail_explains_how_to_transfer_ownership() -> None:
     message = conflict_message(claim(), holder("b", "mine"), OwnerDetail.FULL)
     assert "make the change in that resource" in message
     assert "freehold.dev/transfer-to=b/mine" in message
+
+
+@pytest.mark.parametrize(
+    ("owner", "requester", "step"),
+    [
+        ("PostgresDatabase", "PostgresRole", "remove the role from the spec of that PostgresDatabase"),
+        ("PostgresRole", "PostgresDatabase", "delete that PostgresRole"),
+    ],
+)
+def test_remedy_for_a_postgres_role_never_drops_a_database(owner: str, requester: str, step: str) -> None:
+    theirs, ours = (
+        Holder(group=POSTGRES_GROUP, kind=kind, namespace="dbs", name="shop", uid=kind) for kind in (owner, requester)
+    )
+    role = new_claim(Identity("dbs/main", ROLE_CLASS, Name(("agent",))), "dbs/main", theirs)
+    for outcome in (ClaimConflict(role), TransferPending(role), ClaimConflict(role, denial=BindDenial.KIND)):
+        message = describe(outcome, ours, OwnerDetail.NAMESPACE)
+        assert step in message
+        assert "deletionPolicy" not in message
 
 
 def test_transfer_is_not_suggested_for_other_kind() -> None:

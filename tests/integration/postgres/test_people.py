@@ -231,6 +231,16 @@ async def test_existing_role_is_not_taken_over(primary: RealPrimary, world: Post
     )
 
 
+async def test_name_of_an_additional_role_is_free_once_it_leaves_its_database(team: Tenant) -> None:
+    agent = Person(team.primary, team.app.world, team.app.namespace)
+    await team.provision(readOnlyRole=True, roles=[{"name": agent.name}])
+    await agent.apply(databases=[entry(team, "Read")])
+    assert "first remove the role from the spec of that PostgresDatabase" in agent.condition()
+    await team.provision(readOnlyRole=True)
+    await team.app.world.run(RETRY_SECONDS)
+    assert (agent.condition()[:4], agent.level(team.name)) == ("True", "Read"), agent.condition()
+
+
 async def test_lost_claim_is_rebuilt_without_ending_sessions(kim: Person, team: Tenant) -> None:
     with kim.log_in(team.name) as session:
         for claim in kim.world.api.all(CLAIM.path):
